@@ -3,7 +3,6 @@
  * nothing: most writes to a Pod move its status on, and concern nobody but those who show it.
  */
 import type { KubeObject } from '../api/object.ts'
-import type { LoggedChange } from '../etcd/store.ts'
 import { conditionOf, type Pod } from '../kinds/core/pod/pod-state.ts'
 import type { Change } from './controller.ts'
 
@@ -39,15 +38,18 @@ function aspectsOfMetadata({ metadata: old }: KubeObject, { metadata: now }: Kub
 }
 
 function aspectsOfReadiness(before: Pod, after: Pod): number {
-  const [old, now] = [conditionOf(before, 'Ready'), conditionOf(after, 'Ready')]
+  const old = conditionOf(before, 'Ready')
+  const now = conditionOf(after, 'Ready')
   if (old === now) return 0
-  const [was, is] = [old?.status === 'True', now?.status === 'True']
-  const isAlike = was === is && (!is || old!.lastTransitionTime === now!.lastTransitionTime)
+  const isReady = now?.status === 'True'
+  const isAlike =
+    (old?.status === 'True') === isReady && (!isReady || old!.lastTransitionTime === now!.lastTransitionTime)
   return (isAlike ? 0 : READINESS) | (old && now ? 0 : TOLD)
 }
 
 function aspectsOfPodStatus(before: Pod, after: Pod): number {
-  const [old, now] = [before.status, after.status]
+  const old = before.status
+  const now = after.status
   return (
     aspectsOfReadiness(before, after) |
     (old?.phase === now?.phase ? 0 : PHASE) |
@@ -55,26 +57,10 @@ function aspectsOfPodStatus(before: Pod, after: Pod): number {
   )
 }
 
-function workOut({ resource, before, after }: Change): number {
+export function aspectsOf({ resource, before, after }: Change): number {
   if (!before || !after) return ANYTHING
-  const [old, now] = [before as WithSpec, after as WithSpec]
+  const old: WithSpec = before
+  const now: WithSpec = after
   const status = resource === 'pods' && old.status !== now.status ? aspectsOfPodStatus(before as Pod, after as Pod) : 0
   return aspectsOfMetadata(before, after) | (old.spec === now.spec ? 0 : SPEC) | status | REST
-}
-
-interface Known {
-  readonly change: Change
-  readonly aspects: number
-}
-
-/** The latest changes by their revisions: everybody who hears of one asks the same. */
-const latest: (Known | undefined)[] = Array.from({ length: 1024 })
-
-export function aspectsOf(change: LoggedChange): number {
-  const place = change.revision % latest.length
-  const known = latest[place]
-  if (known?.change === change) return known.aspects
-  const aspects = workOut(change)
-  latest[place] = { change, aspects }
-  return aspects
 }

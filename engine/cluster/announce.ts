@@ -12,7 +12,8 @@ import type { LoggedChange, Store } from '../etcd/store.ts'
 import { isNewsToKubelets } from '../machine/kubelet/pod-changes.ts'
 import { isNewsToScheduler, SCHEDULER_WATCHES } from '../scheduler/scheduler.ts'
 import { schedule } from '../std/agenda.ts'
-import { getSorted, hasSorted, setSorted } from '../std/sorted.ts'
+import { rememberedByText } from '../std/remembered.ts'
+import { getNamed, hasSorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import { deliveryLatency } from './latency.ts'
 import { atOf, storeOf, type World, withController } from './world.ts'
@@ -27,36 +28,37 @@ const COHORT_WATCHES: Readonly<Record<string, readonly ResourceName[]>> = {
 
 export const COHORTS: readonly string[] = Object.keys(COHORT_WATCHES)
 
-const COHORTS_WATCHING: ReadonlyMap<ResourceName, readonly string[]> = new Map(
-  [...new Set(Object.values(COHORT_WATCHES).flat())].map((resource) => [
-    resource,
-    COHORTS.filter((cohort) => COHORT_WATCHES[cohort]!.includes(resource)),
-  ]),
+/** Who watches a resource. */
+interface Audience {
+  /** What controllers watch it as. */
+  readonly resource: ResourceName
+  readonly cohorts: readonly string[]
+  /** Those that may find a key in a change, by what it touched: there are few such numbers, and each is worked out once. */
+  readonly minding: Map<number, readonly Controller[]>
+}
+
+const audienceOf = rememberedByText(
+  (resource): Audience => ({
+    resource: watchedAs(resource),
+    cohorts: COHORTS.filter((cohort) => COHORT_WATCHES[cohort]!.includes(resource)),
+    minding: new Map(),
+  }),
 )
 
-/** By resource, then by what a change touched: there are few such numbers, and each is worked out once. */
-const minding = new Map<ResourceName, Map<number, readonly Controller[]>>()
-
-/** The controllers that may find a key in such a change. */
-function controllersMinding(resource: ResourceName, aspects: number): readonly Controller[] {
-  const ofResource = minding.get(resource) ?? new Map<number, readonly Controller[]>()
-  minding.set(resource, ofResource)
-  const known = ofResource.get(aspects)
+function controllersMinding({ resource, minding }: Audience, aspects: number): readonly Controller[] {
+  const known = minding.get(aspects)
   if (known) return known
   const found = controllers.filter((controller) => minds(controller, resource, aspects))
-  ofResource.set(aspects, found)
+  minding.set(aspects, found)
   return found
 }
 
-/** Who learns nothing from most changes of Pods: nearly all are statuses. */
-const isNewsTo: Readonly<Record<string, (change: LoggedChange) => boolean>> = {
-  'kube-scheduler': isNewsToScheduler,
-  kubelets: isNewsToKubelets,
-}
-
-/** Whether a cohort has to be told. It hears of the rest together with the next that it has to be told of. */
+/**
+ * Whether a cohort has to be told. Two learn nothing from most changes of Pods: nearly all are statuses. They hear of the rest together with
+ * the next that they have to be told of.
+ */
 const isPressing = (cohort: string, change: LoggedChange): boolean =>
-  change.resource !== 'pods' || (isNewsTo[cohort]?.(change) ?? true)
+  change.resource !== 'pods' || (cohort === 'kubelets' ? isNewsToKubelets(change) : isNewsToScheduler(change))
 
 const isReached = ({ faults }: World, client: string): boolean =>
   !hasSorted(faults.down, client) && !hasSorted(faults.stalled, client)
@@ -74,7 +76,7 @@ function sendToController(world: World, client: string, informed: Informed, know
 }
 
 function sendToCohort(world: World, client: string): World {
-  const cohort = getSorted(world.cohorts, client)
+  const cohort = getNamed(world.cohorts, client)
   if (!cohort || cohort.delivering || !isReached(world, client)) return world
   const cohorts = setSorted(world.cohorts, client, { ...cohort, delivering: true })
   return { ...world, cohorts, agenda: delivery(world, client, cohort.restsUntil) }
@@ -85,7 +87,7 @@ function sendToCohort(world: World, client: string): World {
  * nothing reaches it.
  */
 export function sendNews(world: World, client: string, known = storeOf(world)): World {
-  const informed = getSorted(world.controllers, client)
+  const informed = getNamed(world.controllers, client)
   return informed ? sendToController(world, client, informed, known) : sendToCohort(world, client)
 }
 
@@ -96,47 +98,36 @@ function withOwnWrites(
   writer: string | undefined,
   changes: readonly LoggedChange[],
 ): World {
-  const informed = writer === undefined ? undefined : getSorted(world.controllers, writer)
-  if (!informed?.behind || getSorted(after.controllers, writer!)?.behind) return world
+  const informed = writer === undefined ? undefined : getNamed(world.controllers, writer)
+  if (!informed?.behind || getNamed(after.controllers, writer!)?.behind) return world
   return withController(world, writer!, knowOwnWrites(informed, changes))
 }
 
-/** Sends the news of one change to the controllers that it concerns. */
-function tellControllers(
-  world: World,
-  change: LoggedChange,
-  known: Store,
-  writer: string | undefined,
-  view: View,
-): World {
-  const resource = watchedAs(change.resource)
+/** Sends the news of one change to those whom it concerns. */
+function tell(world: World, change: LoggedChange, known: Store, writer: string | undefined, view: View): World {
+  const audience = audienceOf(change.resource)
   let told = world
-  for (const controller of controllersMinding(resource, aspectsOf(change))) {
+  for (const controller of controllersMinding(audience, aspectsOf(change))) {
     if (controller.sleepsThrough?.(change, view)) continue
-    const informed = getSorted(told.controllers, controller.name)
+    const informed = getNamed(told.controllers, controller.name)
     if (
       informed?.delivering === false &&
-      concerns(informed, controller, resource, change, controller.name === writer, view)
+      concerns(informed, controller, audience.resource, change, controller.name === writer, view)
     )
       told = sendToController(told, controller.name, informed, known)
   }
+  for (const cohort of audience.cohorts) if (isPressing(cohort, change)) told = sendToCohort(told, cohort)
   return told
 }
 
-const NOBODY: readonly string[] = []
-
 /** Sends news of everything that was written between two worlds. The one who wrote it knows it already. */
 export function announce(before: World, after: World, writer?: string): World {
-  const [known, store] = [storeOf(before), storeOf(after)]
-  if (store.revision === known.revision) return after
+  const known = storeOf(before)
+  const store = storeOf(after)
+  if (store.revision === known.revision || store.collections === known.collections) return after
   const changes = newsFor(known, store)
-  if (changes.length === 0) return after
   const view = viewOf(store, atOf(after))
   let world = after
-  for (const change of changes) {
-    world = tellControllers(world, change, known, writer, view)
-    for (const cohort of COHORTS_WATCHING.get(change.resource) ?? NOBODY)
-      if (isPressing(cohort, change)) world = sendToCohort(world, cohort)
-  }
+  for (const change of changes) world = tell(world, change, known, writer, view)
   return withOwnWrites(world, after, writer, changes)
 }

@@ -15,7 +15,7 @@ import type { Scheduler } from '../scheduler/scheduler.ts'
 import type { Agenda } from '../std/agenda.ts'
 import type { At } from '../std/at.ts'
 import { drawing } from '../std/draw.ts'
-import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
+import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/slice.ts'
 import type { Fact } from './fact.ts'
@@ -96,7 +96,7 @@ export const atOf = (world: World): At => ({ now: world.now, draw: drawing(world
 export const storeOf = (world: World): Store => world.server.store
 
 export const cohortOf = (world: World, name: string): Cohort => {
-  const cohort = getSorted(world.cohorts, name)
+  const cohort = getNamed(world.cohorts, name)
   if (!cohort) throw new Error(`there is no client called ${name}`)
   return cohort
 }
@@ -107,7 +107,7 @@ export const withCohort = (world: World, name: string, cohort: Cohort): World =>
 })
 
 export const controllerOfWorld = (world: World, name: string): Informed => {
-  const controller = getSorted(world.controllers, name)
+  const controller = getNamed(world.controllers, name)
   if (!controller) throw new Error(`there is no controller called ${name}`)
   return controller
 }

@@ -16,6 +16,7 @@ import {
   deleteSorted,
   emptySorted,
   firstSorted,
+  getNamed,
   getSorted,
   isLeaf,
   keyInSorted,
@@ -90,7 +91,7 @@ export type Seen = ReadonlyMap<ResourceName, Collection>
 let seenMeanwhile: Map<ResourceName, Collection> | undefined
 
 export function collectionOf(store: Store, resource: ResourceName): Collection {
-  const collection = getSorted(store.collections, resource) ?? EMPTY_COLLECTION
+  const collection = getNamed(store.collections, resource) ?? EMPTY_COLLECTION
   seenMeanwhile?.set(resource, collection)
   return collection
 }
@@ -258,9 +259,8 @@ function withObject(
   before: KubeObject | undefined,
   after: KubeObject | undefined,
 ): Collection {
-  const known = keyInSorted(collection.objects, key)
   const objects = after ? setSorted(collection.objects, key, after) : deleteSorted(collection.objects, key)
-  return { objects, indexes: reindex(collection, rules, known, before, after) }
+  return { objects, indexes: reindex(collection, rules, key, before, after) }
 }
 
 /** A change that is known to someone before it is in his store. */
@@ -302,15 +302,16 @@ function changed(
   store: Store,
   rules: IndexRules,
   resource: ResourceName,
-  key: Key,
+  told: Key,
   object: KubeObject | undefined,
 ): Store {
   const { revision, collections, diary } = store
   if (resource === EVENTS) {
-    const change = changeOf(revision + 1, resource, key, readDiary().eventAt(diary, key), object)
-    return after(store, change, collections, readDiary().withEvent(diary, key, object))
+    const change = changeOf(revision + 1, resource, told, readDiary().eventAt(diary, told), object)
+    return after(store, change, collections, readDiary().withEvent(diary, told, object))
   }
   const collection = collectionOf(store, resource)
+  const key = keyInSorted(collection.objects, told)
   const before = getSorted(collection.objects, key)
   const next = withObject(collection, rules(resource), key, before, object)
   const change = changeOf(revision + 1, resource, key, before, object)

@@ -27,64 +27,56 @@ type Look = (slot: number) => unknown
 
 export const UNKNOWN = -2
 
+/** The slots of the feasible nodes, in the order in which they were found. Like the lists below it is used again and again. */
+let feasible = new Int32Array(0)
+
+/** Counts nobody on any node. */
+let nobody = new Int32Array(0)
+
+/** Fills `feasible`. Ends when it meets a feasible node that it no longer needs, as `findFeasible` does. */
+function goRound(points: Int32Array, look: Look, nodes: Int32Array, start: number, enough: number) {
+  const slots = feasible
+  const { length } = nodes
+  let found = 0
+  let evaluated = 0
+  for (; evaluated < length; evaluated++) {
+    const at = start + evaluated
+    const slot = nodes[at < length ? at : at - length]!
+    if (points[slot] === UNKNOWN) look(slot)
+    if (points[slot]! < 0) continue
+    if (found === enough) break
+    slots[found++] = slot
+  }
+  return { found, evaluated }
+}
+
 /**
- * Nodes with equally many Pods of the kind get equally many points for that, so only the best of them can be taken. These are the best so
- * far, by that count: how good they are, and their slots. A node is better by its other points, and among equals if its turn comes earlier:
- * one number says both. The lists are used again and again: valid is what lies between the fewest and the most Pods that were met.
+ * Nodes with equally many Pods of the kind get equally many points for that, so only the best of them can be taken. These are the best, by
+ * that count: how good they are, and their slots. A node is better by its other points, and among equals if its turn comes earlier: one
+ * number says both.
  */
-let nobody = new Int32Array(1024)
-const tops: number[] = []
-const slots: number[] = []
+interface Tops {
+  readonly goodness: number[]
+  readonly slots: number[]
+}
 
 const NOBODY = Number.NEGATIVE_INFINITY
 
-interface Round {
-  readonly found: number
-  readonly evaluated: number
-  /** The lowest and the highest count of Pods on a feasible node. */
-  readonly fewest: number
-  readonly most: number
-}
-
-/** Ends when it meets a feasible node that it no longer needs, as `findFeasible` does. */
-function goRound(
-  { points, said = nobody, worth }: Field,
-  look: Look,
-  counts: Int32Array,
-  nodes: Int32Array,
-  start: number,
-  enough: number,
-): Round {
-  const turnOf = turnsOf(nodes.length)
+function topsOf({ points, said = nobody, worth }: Field, counts: Int32Array, found: number, turnOf: Int32Array): Tops {
   const perPoint = turnOf.length
-  const last = nodes.length - 1
-  let found = 0
-  let refused = 0
-  let fewest = 0
-  let most = -1
-  for (let i = 0, at = start; i <= last; i++, at = at === last ? 0 : at + 1) {
-    const slot = nodes[at]!
-    if (points[slot] === UNKNOWN) look(slot)
-    if (points[slot]! < 0) refused++
-    else if (found === enough) break
-    else {
-      const count = counts[slot]!
-      if (count > most || count < fewest) {
-        if (found === 0) {
-          fewest = count
-          most = count - 1
-        }
-        for (; tops.length <= count; slots.push(0)) tops.push(NOBODY)
-        while (most < count) tops[++most] = NOBODY
-        while (fewest > count) tops[--fewest] = NOBODY
-      }
-      const goodness = (points[slot]! + worth[said[slot]!]!) * perPoint - turnOf[found++]!
-      if (goodness <= tops[count]!) continue
-      tops[count] = goodness
-      slots[count] = slot
-    }
+  const among = feasible
+  const goodness = [NOBODY]
+  const slots = [0]
+  for (let i = 0; i < found; i++) {
+    const slot = among[i]!
+    const count = counts[slot]!
+    const own = (points[slot]! + worth[said[slot]!]!) * perPoint - turnOf[i]!
+    if (count < goodness.length && own <= goodness[count]!) continue
+    for (; goodness.length <= count; slots.push(0)) goodness.push(NOBODY)
+    goodness[count] = own
+    slots[count] = slot
   }
-  return { found, evaluated: found + refused, fewest, most }
+  return { goodness, slots }
 }
 
 /** Undefined if no node is feasible. */
@@ -96,19 +88,17 @@ export function pick(
   enough: number,
 ): Picked | undefined {
   const { byCount, weight, points } = field
-  nobody = nobody.length < points.length ? new Int32Array(points.length) : nobody
-  const counts = byCount ? tallies(byCount.counted).bySlot : nobody
-  const { found, evaluated, fewest, most } = goRound(field, look, counts, order, start % order.length, enough)
+  if (nobody.length < points.length) [nobody, feasible] = [new Int32Array(points.length), new Int32Array(points.length)]
+  const { found, evaluated } = goRound(points, look, order, start % order.length, enough)
   if (found === 0) return undefined
-  const pointsOf = byCount?.points(found, fewest, most)
-  const perPoint = weight * turnsOf(order.length).length
+  const turnOf = turnsOf(order.length)
+  const { goodness, slots } = topsOf(field, byCount ? tallies(byCount.counted).bySlot : nobody, found, turnOf)
+  const fewest = goodness.findIndex((top) => top > NOBODY)
+  const pointsOf = byCount?.points(found, fewest, goodness.length - 1)
   let best = fewest
-  let highest = NOBODY
-  for (let count = fewest; count <= most; count++) {
-    const goodness = tops[count]! + (pointsOf ? perPoint * pointsOf(count) : 0)
-    if (goodness <= highest) continue
-    best = count
-    highest = goodness
+  for (let count = fewest; count < goodness.length; count++) {
+    goodness[count]! += pointsOf ? weight * turnOf.length * pointsOf(count) : 0
+    if (goodness[count]! > goodness[best]!) best = count
   }
   return { slot: slots[best]!, evaluated }
 }

@@ -7,7 +7,7 @@
  * Left out: forgetting an assumed Pod after a while; an assumption lasts until the API server has answered.
  */
 import type { Key } from '../api/object.ts'
-import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, sortedEntries } from '../std/sorted.ts'
+import { deleteSorted, emptySorted, getSorted, inserted, type Sorted, setSorted, sortedEntries } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
 import { type Amounts, addAmounts, NOTHING } from './amounts.ts'
 import { type CrowdKey, type Footprint, footprintOf, isChoosy, type Looks, sameFootprint } from './footprint.ts'
@@ -158,7 +158,7 @@ function withoutPorts(ports: readonly HostPort[], gone: readonly HostPort[]): re
 }
 
 /** Made to measure: a list that grows has room to spare, and these are kept. */
-const withLast = <T>(list: readonly T[], item: T): readonly T[] => list.toSpliced(list.length, 0, item)
+const withLast = <T>(list: readonly T[], item: T): readonly T[] => inserted(list, list.length, item)
 
 function loaded(usage: Usage, key: Key, footprint: Footprint): Usage {
   const { requests, counted, ports }: Load = footprint.load

@@ -113,6 +113,8 @@ interface Known {
   readonly description: Description
   bySlot: Int32Array
   readonly totals: Map<string, KnownTotals>
+  /** In which round of the census it was last asked for. */
+  askedIn: number
 }
 
 /** Pods that look the same, and the tallies that count them. */
@@ -125,7 +127,7 @@ interface Crowd {
 }
 
 /** Everybody on the nodes of the snapshot that was looked at last. Successive snapshots differ in a Pod or two. */
-const census = { usage: emptySorted<Usage, number>(), crowds: new Map<CrowdKey, Crowd>() }
+const census = { round: 0, usage: emptySorted<Usage, number>(), crowds: new Map<CrowdKey, Crowd>() }
 
 const known = new Map<string, Known>()
 
@@ -221,7 +223,10 @@ function knownTotals({ totals, bySlot }: Known, facts: Facts, label: string, cho
 
 const MOST_REMEMBERED = 300
 
-function forgetOldest(): void {
+const NO_COUNTS: Counts = new Int32Array(0)
+
+/** Its counts are free for another, unless somebody still reads them. Engines clear the whole heap when many such lists were made. */
+function forgetOldest(): Counts {
   const [text, oldest] = known.entries().next().value!
   const { label = EVERYBODY } = oldest.description
   const { crowds, tallies } = circleOf(label)
@@ -229,11 +234,12 @@ function forgetOldest(): void {
   tallies.delete(oldest)
   known.delete(text)
   forgetIfEmpty(label)
+  return oldest.askedIn < census.round ? oldest.bySlot.fill(0) : NO_COUNTS
 }
 
 function begin(description: Description): Known {
-  if (known.size >= MOST_REMEMBERED) forgetOldest()
-  const fresh: Known = { description, bySlot: new Int32Array(0), totals: new Map() }
+  const bySlot = known.size < MOST_REMEMBERED ? NO_COUNTS : forgetOldest()
+  const fresh: Known = { description, bySlot, totals: new Map(), askedIn: census.round }
   const circle = circleOf(description.label ?? EVERYBODY)
   for (const { key, looks, slots, tallies } of circle.crowds) {
     if (!description.fits(looks, key)) continue
@@ -245,12 +251,18 @@ function begin(description: Description): Known {
   return fresh
 }
 
+function countAgain(usage: Snapshot['usage']): void {
+  visitMoves(census.usage, usage, move)
+  census.usage = usage
+  census.round++
+}
+
 export const rememberingTallies =
   ({ usage, facts, nextSlot }: Snapshot): Tallies =>
   (description) => {
-    if (census.usage !== usage) visitMoves(census.usage, usage, move)
-    census.usage = usage
+    if (census.usage !== usage) countAgain(usage)
     const tally = known.get(description.text) ?? begin(description)
+    tally.askedIn = census.round
     if (tally.bySlot.length < nextSlot) tally.bySlot = grown(tally.bySlot, nextSlot)
     return { bySlot: tally.bySlot, totals: (label, choice) => knownTotals(tally, facts, label, choice) }
   }

@@ -1,6 +1,7 @@
 /**
  * A persistent list that grows at its end. It lies in blocks, so that one more entry copies a few pointers, however many there are.
  */
+import { inserted } from './sorted.ts'
 
 export interface Row<T> {
   /** Full ones, oldest first. */
@@ -14,11 +15,9 @@ const NOTHING: readonly never[] = []
 
 export const EMPTY_ROW: Row<never> = { blocks: NOTHING, latest: NOTHING }
 
-/** Most rows have one entry or none, and engines are slow to splice into an empty list. */
 export function withLast<T>({ blocks, latest }: Row<T>, entry: T): Row<T> {
-  if (latest.length === 0) return { blocks, latest: [entry] }
   if (latest.length === BLOCK) return { blocks: [...blocks, latest], latest: [entry] }
-  return { blocks, latest: latest.toSpliced(latest.length, 0, entry) }
+  return { blocks, latest: inserted(latest, latest.length, entry) }
 }
 
 export const rowSize = ({ blocks, latest }: Row<unknown>): number => blocks.length * BLOCK + latest.length

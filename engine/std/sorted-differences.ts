@@ -6,91 +6,93 @@ import { childIndex, emptySorted, type Sorted } from './sorted.ts'
 
 export type VisitDifference<V, K> = (key: K, before: V | undefined, after: V | undefined) => void
 
-function sameKeys<K>(a: readonly K[], b: readonly K[]): boolean {
-  if (a === b) return true
-  if (a.length !== b.length) return false
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
-  return true
-}
-
-/** Tells of every key whose value is not the very same in both, in order within what they do not share. */
+/** Tells of every key whose value is not the very same in both, in order. */
 export function visitDifferences<V, K extends string | number>(
   before: Sorted<V, K>,
   after: Sorted<V, K>,
   visit: VisitDifference<V, K>,
 ): void {
-  if (before !== after) visitNodes(before, after, visit)
+  if (before === after) return
+  if (before.keys === after.keys) visitAlike(before, after, visit)
+  else visitPartDifferences([before], [after], visit)
 }
 
-function visitNodes<V, K extends string | number>(
+/** Two nodes with the very same keys differ child by child. */
+function visitAlike<V, K extends string | number>(
   before: Sorted<V, K>,
   after: Sorted<V, K>,
   visit: VisitDifference<V, K>,
 ): void {
-  if (before.height !== after.height || !sameKeys(before.keys, after.keys)) {
-    if (before.height + after.height === 0) visitMerged(before as Entries<V, K>, after as Entries<V, K>, visit)
-    else visitUnshared([before], [after], visit)
-    return
-  }
   const { height, keys } = before
   for (let i = 0; i < keys.length; i++) {
     const old = before.values[i]!
     const now = after.values[i]!
     if (old === now) continue
     if (height === 0) visit(keys[i]!, old as V, now as V)
-    else visitNodes(old as Sorted<V, K>, now as Sorted<V, K>, visit)
+    else visitDifferences(old as Sorted<V, K>, now as Sorted<V, K>, visit)
   }
 }
 
 /** Nodes of a map, in order. */
 export type Parts<V, K extends string | number = string> = readonly Sorted<V, K>[]
 
-const below = <V, K extends string | number>(nodes: Parts<V, K>, height: number): Parts<V, K> =>
-  nodes.flatMap((node) => (node.height > height ? (node.values as Parts<V, K>) : [node]))
-
-interface Entries<V, K> {
-  readonly keys: readonly K[]
-  readonly values: readonly V[]
+/** How far somebody has gone through a map: the nodes that lie ahead, the next one last, and how many entries of it he has passed. */
+interface Cursor<V, K extends string | number> {
+  readonly ahead: Sorted<V, K>[]
+  passed: number
 }
 
-const entriesOf = <V, K extends string | number>(leaves: Parts<V, K>): Entries<V, K> => ({
-  keys: leaves.flatMap(({ keys }) => keys),
-  values: leaves.flatMap(({ values }) => values as readonly V[]),
-})
+const nextNode = <V, K extends string | number>({ ahead }: Cursor<V, K>) => ahead.at(-1) ?? emptySorted<V, K>()
 
-/** The same for maps that are built differently: level by level, what both have is left out. */
-function visitUnshared<V, K extends string | number>(
-  before: Parts<V, K>,
-  after: Parts<V, K>,
-  visit: VisitDifference<V, K>,
-): void {
-  const [inBefore, inAfter] = [new Set(before), new Set(after)]
-  const gone = before.filter((node) => !inAfter.has(node))
-  const come = after.filter((node) => !inBefore.has(node))
-  let height = 0
-  for (const node of [...gone, ...come]) height = Math.max(height, node.height)
-  if (height > 0) visitUnshared(below(gone, height - 1), below(come, height - 1), visit)
-  else visitMerged(entriesOf(gone), entriesOf(come), visit)
+function passNode<V, K extends string | number>(cursor: Cursor<V, K>): void {
+  cursor.ahead.pop()
+  cursor.passed = 0
 }
 
-function visitMerged<V, K extends string | number>(
-  before: Entries<V, K>,
-  after: Entries<V, K>,
+/** Its children take the place of the next node. */
+function openNode<V, K extends string | number>({ ahead }: Cursor<V, K>): void {
+  const children = ahead.pop()!.values as Parts<V, K>
+  for (let i = children.length - 1; i >= 0; i--) ahead.push(children[i]!)
+}
+
+/** Goes through two leaves side by side, until one of them ends. */
+function visitLeaves<V, K extends string | number>(
+  before: Cursor<V, K>,
+  after: Cursor<V, K>,
   visit: VisitDifference<V, K>,
 ): void {
-  let next = 0
-  for (let i = 0; i < after.keys.length; i++) {
-    const key: K = after.keys[i]!
-    const value = after.values[i]
-    while (next < before.keys.length && before.keys[next] !== key && before.keys[next]! < key) {
-      visit(before.keys[next]!, before.values[next], undefined)
-      next++
-    }
-    const isKnown = next < before.keys.length && before.keys[next] === key
-    const known = isKnown ? before.values[next++] : undefined
-    if (known !== value) visit(key, known, value)
+  const old = nextNode(before)
+  const now = nextNode(after)
+  do {
+    const oldKey = old.keys[before.passed]
+    const newKey = now.keys[after.passed]
+    const stays = oldKey === newKey
+    const isGone = !stays && (newKey === undefined || (oldKey !== undefined && oldKey < newKey))
+    const was = stays || isGone ? old.values[before.passed++] : undefined
+    const is = isGone ? undefined : now.values[after.passed++]
+    if (was !== is) visit(isGone ? oldKey! : newKey!, was as V, is as V)
+  } while (before.passed < old.size && after.passed < now.size)
+  if (before.passed >= old.size) passNode(before)
+  if (after.passed >= now.size) passNode(after)
+}
+
+/** The same as between two maps, for parts of them, which may be built differently. */
+export function visitPartDifferences<V, K extends string | number>(
+  oldParts: Parts<V, K>,
+  newParts: Parts<V, K>,
+  visit: VisitDifference<V, K>,
+): void {
+  const before = { ahead: oldParts.toReversed(), passed: 0 }
+  const after = { ahead: newParts.toReversed(), passed: 0 }
+  while (before.ahead.length + after.ahead.length > 0) {
+    const old = nextNode(before)
+    const now = nextNode(after)
+    if (old === now && before.passed === after.passed) {
+      passNode(before)
+      passNode(after)
+    } else if (old.height + now.height > 0) openNode(old.height < now.height ? after : before)
+    else visitLeaves(before, after, visit)
   }
-  for (; next < before.keys.length; next++) visit(before.keys[next]!, before.values[next], undefined)
 }
 
 /**
@@ -107,29 +109,4 @@ export function partsBetween<V, K extends string | number>(map: Sorted<V, K>, fi
     ...children.slice(from + 1, to),
     ...partsBetween(children[to]!, first, last),
   ]
-}
-
-/** Whether each part holds the same range of keys in both: then what differs in one concerns no other. */
-function areAligned<V, K extends string | number>(before: Parts<V, K>, after: Parts<V, K>): boolean {
-  if (before.length !== after.length) return false
-  for (let i = 1; i < before.length; i++)
-    if (before[i] !== after[i] && before[i]!.keys[0] !== after[i]!.keys[0]) return false
-  return true
-}
-
-/** The same as between two maps, for parts of them. */
-export function visitPartDifferences<V, K extends string | number>(
-  before: Parts<V, K>,
-  after: Parts<V, K>,
-  visit: VisitDifference<V, K>,
-): void {
-  if (before.length < 2 && after.length < 2) {
-    visitDifferences(before[0] ?? emptySorted<V, K>(), after[0] ?? emptySorted<V, K>(), visit)
-    return
-  }
-  if (!areAligned(before, after)) {
-    visitUnshared(before, after, visit)
-    return
-  }
-  for (let i = 0; i < before.length; i++) if (before[i] !== after[i]) visitNodes(before[i]!, after[i]!, visit)
 }

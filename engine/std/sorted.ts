@@ -74,36 +74,20 @@ export const isLeaf = <V, K extends string | number>(node: Sorted<V, K>): node i
 /** No map is higher: it would hold more than there is. */
 const HIGHEST = 12
 
-const newWay = () => ({
-  map: undefined as Sorted<unknown, string | number> | undefined,
-  key: '' as string | number,
-  nodes: Array<Sorted<unknown, string | number>>(HIGHEST).fill(EMPTY),
-  slots: Array<number>(HIGHEST).fill(0),
-})
+/** The way down to a key: where it goes on in each node, by height. */
+interface Way {
+  map: unknown
+  key: string | number
+  readonly slots: Uint8Array
+}
 
 /**
- * The way down to the key that was looked for last, by height: the nodes, and where in each of them it goes on. Whoever looks something up
- * mostly writes it next, and then nothing has to be compared again. Times often lead to maps of names, so each has its own.
+ * The ways that were gone last. Whoever looks something up mostly writes it soon, and then nothing has to be compared again. Meanwhile he
+ * looks into other maps, which mostly have other sizes.
  */
-const [toText, toNumber] = [newWay(), newWay()]
+const ways = Array.from({ length: 16 }, (): Way => ({ map: undefined, key: '', slots: new Uint8Array(HIGHEST) }))
 
-const wayTo = (key: string | number) => (typeof key === 'string' ? toText : toNumber)
-
-function goDown<V, K extends string | number>(map: Sorted<V, K>, key: K): void {
-  const way = wayTo(key)
-  const { nodes, slots } = way
-  let node = map
-  while (!isLeaf(node)) {
-    const index = childIndex(node.keys, key)
-    nodes[node.height] = node
-    slots[node.height] = index
-    node = node.values[index]!
-  }
-  nodes[0] = node
-  slots[0] = lowerBound(node.keys, key)
-  way.map = map
-  way.key = key
-}
+const wayIn = ({ size }: Sorted<unknown, string | number>): Way => ways[size & 15]!
 
 /** Where in its leaf the key lies that `leafFor` looked for, or would lie. */
 let slot = 0
@@ -114,15 +98,43 @@ function leafFor<V, K extends string | number>(map: Sorted<V, K>, key: K): Leaf<
     slot = lowerBound(map.keys, key)
     return map
   }
-  const way = wayTo(key)
-  if (way.map !== map || way.key !== key) goDown(map, key)
-  slot = way.slots[0]!
-  return way.nodes[0] as Leaf<K, V>
+  const way = wayIn(map)
+  const { slots } = way
+  const isKnown = way.map === map && way.key === key
+  let node: Sorted<V, K> = map
+  while (!isLeaf(node)) {
+    if (!isKnown) slots[node.height] = childIndex(node.keys, key)
+    node = node.values[slots[node.height]!]!
+  }
+  if (!isKnown) {
+    slots[0] = lowerBound(node.keys, key)
+    way.map = map
+    way.key = key
+  }
+  slot = slots[0]!
+  return node
 }
 
 export function getSorted<V, K extends string | number>(map: Sorted<V, K>, key: K): V | undefined {
   const { keys, values } = leafFor(map, key)
-  return keys[slot] === key ? values[slot] : undefined
+  return slot < keys.length && keys[slot] === key ? values[slot] : undefined
+}
+
+/** Among which keys each name was looked for last, and where it lies there; -1 when it is not among them. */
+const lastPlaces = new Map<string, { keys: readonly string[]; slot: number }>()
+
+function lookFor(keys: readonly string[], name: string) {
+  const place = { keys, slot: keys.indexOf(name) }
+  lastPlaces.set(name, place)
+  return place
+}
+
+/** The same for the few names that are asked for all day, in a small map to which one is seldom added: resources, clients. */
+export function getNamed<V>(map: Sorted<V>, name: string): V | undefined {
+  if (!isLeaf(map)) return getSorted(map, name)
+  const last = lastPlaces.get(name)
+  const { slot } = last?.keys === map.keys ? last : lookFor(map.keys, name)
+  return slot < 0 ? undefined : map.values[slot]
 }
 
 /** A key as the map holds it. Texts that say the same are kept twice unless somebody takes care that they are one. */
@@ -165,7 +177,19 @@ export function replaced<T>(list: readonly T[], index: number, value: T): readon
   return copy
 }
 
-const removed = <T>(list: readonly T[], index: number): readonly T[] => list.toSpliced(index, 1)
+/** Counted through, because V8's own `toSpliced` takes ten times as long for a list in which it thinks there may be holes. */
+export function inserted<T>(list: readonly T[], index: number, value: T): readonly T[] {
+  const copy = new Array<T>(list.length + 1)
+  for (let at = 0; at < list.length; at++) copy[at < index ? at : at + 1] = list[at]!
+  copy[index] = value
+  return copy
+}
+
+function removed<T>(list: readonly T[], index: number): readonly T[] {
+  const copy = list.slice(1)
+  for (let at = 0; at < index; at++) copy[at] = list[at]!
+  return copy
+}
 
 /** A leaf with the same done to keys and values. A set, in which each key is its own value, has one list for both. */
 function leafAfter<V, K extends string | number>(
@@ -190,20 +214,14 @@ function halved<V, K extends string | number>(node: Sorted<V, K>, at: number): S
 const fitting = <V, K extends string | number>(node: Sorted<V, K>, index: number): Sorted<V, K> =>
   node.keys.length <= FANOUT ? node : halved(node, index === FANOUT ? FANOUT : FANOUT >> 1)
 
-/** Most queues and plans hold one thing at a time, and engines are slow to splice into an empty list. */
-function leafOfOne<V, K extends string | number>(key: K, value: V): Sorted<V, K> {
-  const keys = [key]
-  return leaf(keys, key === (value as unknown) ? (keys as readonly unknown[] as readonly V[]) : [value])
-}
-
 function leafWith<V, K extends string | number>(node: Leaf<K, V>, index: number, key: K, value: V): Sorted<V, K> {
   const { keys, values } = node
-  if (keys.length === 0) return leafOfOne(key, value)
-  if (keys[index] === key) return values[index] === value ? node : leaf(keys, replaced(values, index, value))
-  const more = keys.toSpliced(index, 0, key)
+  if (index < keys.length && keys[index] === key)
+    return values[index] === value ? node : leaf(keys, replaced(values, index, value))
+  const more = inserted(keys, index, key)
   const isSet = keys === (values as unknown) && key === (value as unknown)
   return fitting(
-    leaf(more, isSet ? (more as readonly unknown[] as readonly V[]) : values.toSpliced(index, 0, value)),
+    leaf(more, isSet ? (more as readonly unknown[] as readonly V[]) : inserted(values, index, value)),
     index,
   )
 }
@@ -217,35 +235,35 @@ function branchWith<V, K extends string | number>(
 ): Sorted<V, K> {
   const now = size - values[index]!.size + after.size
   if (after.size === 0) return branch(height, now, removed(keys, index), removed(values, index))
-  const lowered = key < keys[index]! ? replaced(keys, index, key) : keys
+  const lowered = index === 0 && key < keys[0]! ? replaced(keys, 0, key) : keys
   if (after.height < height) return branch(height, now, lowered, replaced(values, index, after))
   const [left, right] = after.values as readonly Sorted<V, K>[]
-  const [more, children] = [lowered.toSpliced(index + 1, 0, right!.keys[0]!), values.toSpliced(index, 1, left!, right!)]
-  return fitting(branch(height, now, more, children), index + 1)
+  const children = inserted(replaced(values, index, left!), index + 1, right!)
+  return fitting(branch(height, now, inserted(lowered, index + 1, right!.keys[0]!), children), index + 1)
 }
 
-/** The map with another leaf where the key lies that was looked for last. As long as no node comes or goes, that is still the way to it. */
-function withLeaf<V, K extends string | number>(map: Sorted<V, K>, key: K, leafAfter: Sorted<V, K>): Sorted<V, K> {
-  if (isLeaf(map)) return leafAfter
-  const way = wayTo(key)
-  const { nodes, slots } = way
-  let after = leafAfter
-  let isSame = after.height === 0 && after.size > 0
-  nodes[0] = after
-  for (let height = 1; height <= map.height; height++) {
-    after = branchWith(nodes[height] as Branch<K, V>, slots[height]!, key, after)
-    nodes[height] = after
-    isSame &&= after.height === height
-  }
-  way.map = isSame ? after : undefined
-  return after
+/** The node with another leaf at the end of a way. */
+function withLeaf<V, K extends string | number>(
+  node: Sorted<V, K>,
+  way: Way,
+  key: K,
+  leaf: Sorted<V, K>,
+): Sorted<V, K> {
+  if (isLeaf(node)) return leaf
+  const index = way.slots[node.height]!
+  return branchWith(node, index, key, withLeaf(node.values[index]!, way, key, leaf))
 }
 
 /** The map with `value` at `key`; the same map if it was there already. Where the root had to be split it is one level higher. */
 export function setSorted<V, K extends string | number>(map: Sorted<V, K>, key: K, value: V): Sorted<V, K> {
   const before = leafFor(map, key)
   const after = leafWith(before, slot, key, value)
-  return after === before ? map : withLeaf(map, key, after)
+  if (before === map) return after
+  if (after === before) return map
+  const way = wayIn(map)
+  const next = withLeaf(map, way, key, after)
+  if (next.size === map.size) way.map = next
+  return next
 }
 
 /** The map without `key`; the same map if it was not there. */
@@ -253,11 +271,8 @@ export function deleteSorted<V, K extends string | number>(map: Sorted<V, K>, ke
   const before = leafFor(map, key)
   if (before.keys[slot] !== key) return map
   if (map.size === 1) return emptySorted()
-  let node = withLeaf(
-    map,
-    key,
-    leafAfter(before, (list) => removed(list, slot)),
-  )
+  const rest = leafAfter(before, (list) => removed(list, slot))
+  let node = withLeaf(map, wayIn(map), key, rest)
   while (!isLeaf(node) && node.values.length === 1) node = node.values[0]!
   return node.size === 0 ? emptySorted() : node
 }
@@ -343,6 +358,12 @@ export function lastKey<V, K extends string | number>(map: Sorted<V, K>): K | un
 
 /** The range of string keys that begin with `prefix`: pass to the functions above as `from`, `to`. */
 export const prefixEnd = (prefix: string): string => `${prefix}\uffff`
+
+/** The same with all entries side by side, however many they are: for a map whose keys never change. */
+export function inOneLeaf<V>(entries: Iterable<readonly [string, V]>): Sorted<V> {
+  const map = sortedFrom(entries)
+  return leaf(sortedKeys(map), sortedValues(map))
+}
 
 export const sortedFrom = <V, K extends string | number>(entries: Iterable<readonly [K, V]>): Sorted<V, K> => {
   let map = emptySorted<V, K>()

@@ -19,7 +19,7 @@ import { type MachineSpecification, newMachine } from '../../machine/slice.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { emptyAgenda } from '../../std/agenda.ts'
 import { drawing } from '../../std/draw.ts'
-import { sortedFrom, sortedKeys } from '../../std/sorted.ts'
+import { inOneLeaf, sortedFrom, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { announce, COHORTS, sendNews } from '../announce.ts'
 import { later } from '../control.ts'
@@ -76,7 +76,7 @@ export function emptyWorld({
     happened: 0,
     agenda: emptyAgenda(),
     server,
-    controllers: sortedFrom(
+    controllers: inOneLeaf(
       controllers.flatMap(({ name, inCloud }) => (inCloud && !cloud ? [] : [[name, newInformed(store)] as const])),
     ),
     controllerSettings,
