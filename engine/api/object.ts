@@ -4,6 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/types.go
  */
+import { rememberedWhile } from '../std/remembered.ts'
 
 /** A resource and its group as one word, the way kubectl prints it: `pods`, `deployments.apps`. */
 export type ResourceName = string
@@ -78,6 +79,11 @@ export const nameOf = (key: Key): string => key.slice(key.indexOf('/') + 1)
 /** The one owner that manages this object, if there is one. */
 export const controllerOf = ({ metadata }: KubeObject): OwnerReference | undefined =>
   metadata.ownerReferences?.find((owner) => owner.controller)
+
+/** The key of an owner in a namespace: one text for all that share the reference to it. */
+export const keyOfOwner = rememberedWhile((owner: OwnerReference, namespace: string | undefined) =>
+  keyFor(namespace, owner.name),
+)
 
 export const isDeleting = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp !== undefined
 

@@ -6,6 +6,7 @@
  * Left out: kinds and versions that v1.36 serves only when asked to (alpha and beta).
  */
 import { part } from '../std/part.ts'
+import { remembered } from '../std/remembered.ts'
 import type { ResourceName } from './object.ts'
 import generated from './schema.generated.json' with { type: 'json' }
 import type { Field, FieldType, ObjectType, ServedKind, Subresource, TypeName } from './schema.ts'
@@ -31,11 +32,11 @@ const groupVersionOf = (name: TypeName): string => name.slice(0, name.lastIndexO
 /** Reads types of one of the two tables by name; null for one that is not in it. */
 function typesFrom(table: () => GeneratedTypes): (name: TypeName) => ObjectType | null {
   /** Lines by type name, found without reading them. */
-  const linesOf = remembered((groupVersion: string): ReadonlyMap<string, string> => {
+  const linesOf = once((groupVersion: string): ReadonlyMap<string, string> => {
     const lines = table().types[groupVersion]?.split('\n') ?? []
     return new Map(lines.map((line) => [`${groupVersion}.${/^\w+/.exec(line)![0]}`, line]))
   })
-  const homeOf = remembered((groupVersion: string): Home => {
+  const homeOf = once((groupVersion: string): Home => {
     const lines = table().enums[groupVersion]?.split('\n') ?? []
     const enums = Object.fromEntries(lines.map((line) => line.split('|')).map(([name, ...values]) => [name, values]))
     return { groupVersion, version: groupVersion.slice(groupVersion.indexOf('.') + 1), enums }
@@ -48,7 +49,7 @@ function typesFrom(table: () => GeneratedTypes): (name: TypeName) => ObjectType 
 }
 
 /** A pure function of a string that works only once for each. */
-function remembered<T>(compute: (key: string) => T): (key: string) => T {
+function once<T>(compute: (key: string) => T): (key: string) => T {
   const known = new Map<string, T>()
   return (key) => {
     const found = known.get(key)
@@ -59,10 +60,10 @@ function remembered<T>(compute: (key: string) => T): (key: string) => T {
   }
 }
 
-const commonType = remembered(typesFrom(() => SCHEMA))
+const commonType = once(typesFrom(() => SCHEMA))
 const seldomType = typesFrom(seldom)
 
-const findType = remembered((name: TypeName): ObjectType | null => commonType(name) ?? seldomType(name))
+const findType = once((name: TypeName): ObjectType | null => commonType(name) ?? seldomType(name))
 
 /** Whether a type is of those that every cluster needs: all that a Pod is made of is among them. */
 export const isCommonType = (name: TypeName): boolean => commonType(name) !== null
@@ -133,7 +134,9 @@ export const allServed = (): readonly ServedKind[] =>
     kinds.map((lines) => kindFrom(lines, groupVersion)),
   ))
 
-export const resourceNameOf = ({ plural, group }: ServedKind): ResourceName => (group ? `${plural}.${group}` : plural)
+export const resourceNameOf = remembered(
+  ({ plural, group }: ServedKind): ResourceName => (group ? `${plural}.${group}` : plural),
+)
 
 /** First one wins: the preferred version comes first. */
 function indexBy(keyOf: (kind: ServedKind) => string): () => ReadonlyMap<string, ServedKind> {

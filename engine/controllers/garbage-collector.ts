@@ -8,8 +8,8 @@ import {
   isDeleting,
   type Key,
   type KubeObject,
-  keyFor,
   keyOf,
+  keyOfOwner,
   type OwnerReference,
   type ResourceName,
 } from '../api/object.ts'
@@ -58,7 +58,7 @@ interface Place {
 function placeOf(view: View, owner: OwnerReference, namespace: string | undefined): Place | undefined {
   const served = kindOfOwner(view, owner)
   if (!served || (served.namespaced && namespace === undefined)) return undefined
-  return { resource: resourceNameOf(served), key: keyFor(served.namespaced ? namespace : undefined, owner.name) }
+  return { resource: resourceNameOf(served), key: keyOfOwner(owner, served.namespaced ? namespace : undefined) }
 }
 
 type Owner = 'solid' | 'dangling' | 'waiting' | 'unknown'

@@ -14,16 +14,26 @@ export function forgetful<Key extends object, Value>(): Forgetful<Key, Value> {
   let latest = new WeakMap<Key, Value>()
   let earlier = latest
   let left = ENOUGH
+  // Mostly the same is asked several times in a row.
+  let lastKey: Key | undefined
+  let lastValue: Value | undefined
   const set = (key: Key, value: Value) => {
     if (left-- === 0) [earlier, latest, left] = [latest, new WeakMap(), ENOUGH]
     latest.set(key, value)
+    lastKey = key
+    lastValue = value
   }
-  const get = (key: Key) => {
+  const lookUp = (key: Key) => {
     const known = latest.get(key)
     if (known !== undefined || earlier === latest) return known
     const old = earlier.get(key)
     if (old !== undefined) set(key, old)
     return old
+  }
+  const get = (key: Key) => {
+    if (key !== lastKey) lastValue = lookUp(key)
+    lastKey = key
+    return lastValue
   }
   return { get, set }
 }

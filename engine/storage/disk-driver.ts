@@ -6,6 +6,7 @@
  * Left out: each of those programs' own name in Events; that kubelets, and not the driver, say which volumes are in use and that a file
  * system has grown; finalizers by which the attacher holds volumes.
  */
+
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../api/object.ts'
 import type {
   CSINode,
@@ -21,6 +22,7 @@ import type { Change, Command, Controller, View } from '../client/controller.ts'
 import { create, patchStatus, record, remove, update, updateStatus } from '../controllers/ask.ts'
 import { oneStep, withoutFinalizer } from '../controllers/steps.ts'
 import { isNodeReady } from '../kinds/core/node/node.ts'
+import { ZONE } from '../kinds/core/node/places.ts'
 import { claimNameOf } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isGrowing } from '../kinds/core/persistentvolumeclaim/expand.ts'
 import { isPodReady, isPodTerminal, type Pod } from '../kinds/core/pod/pod-state.ts'
@@ -47,7 +49,6 @@ export const NAME = 'disk.csi.example.com'
 const DRIVERS = 'csidrivers.storage.k8s.io'
 const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 const NODES = 'csinodes.storage.k8s.io'
-const ZONE = 'topology.kubernetes.io/zone'
 
 export const CONTROLLER = 'kube-system/app=disk-csi-controller'
 const ON_NODES = 'disk-csi-node'

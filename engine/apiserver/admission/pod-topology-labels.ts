@@ -5,18 +5,16 @@
  */
 import type { Labels } from '../../api/selector.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import { getObject, type Store } from '../../etcd/store.ts'
+import { collectionOf, type Store } from '../../etcd/store.ts'
+import { placesOf, REGION, ZONE } from '../../kinds/core/node/places.ts'
 import type { Stage } from '../exchange.ts'
 import type { Admission } from './admission.ts'
 
-const COPIED = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region']
-
 /** A Pod's labels on a node; the very same where the node says nothing. */
 export function labelsOn(store: Store, node: string, labels: Labels | undefined): Labels | undefined {
-  const place = getObject(store, 'nodes', node)?.metadata.labels
-  let next = labels
-  for (const name of COPIED) if (place?.[name] !== undefined) next = { ...next, [name]: place[name] }
-  return next
+  const { zone, region } = placesOf(collectionOf(store, 'nodes').objects).ofNodes.get(node) ?? {}
+  const zoned = zone === undefined ? labels : { ...labels, [ZONE]: zone }
+  return region === undefined ? zoned : { ...zoned, [REGION]: region }
 }
 
 const mutate: Stage = (exchange) => {

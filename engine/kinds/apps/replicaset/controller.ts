@@ -11,7 +11,7 @@ import {
   isDeleting,
   type Key,
   type KubeObject,
-  keyFor,
+  keyOfOwner,
   type OwnerReference,
 } from '../../../api/object.ts'
 import { matchesSelector } from '../../../api/selector.ts'
@@ -176,8 +176,8 @@ export const keysOfPod =
     const owner = controllerOf(pod)
     const former = before && controllerOf(before)
     const keys: Key[] = []
-    if (isOurs(owner)) keys.push(keyFor(pod.metadata.namespace, owner.name))
-    if (isOurs(former) && former.uid !== owner?.uid) keys.push(keyFor(pod.metadata.namespace, former.name))
+    if (isOurs(owner)) keys.push(keyOfOwner(owner, pod.metadata.namespace))
+    if (isOurs(former) && former.uid !== owner?.uid) keys.push(keyOfOwner(former, pod.metadata.namespace))
     if (after && !owner && !isDeleting(after) && isNewsOfOrphan(before, after)) keys.push(...wanted(view, after))
     return keys
   }

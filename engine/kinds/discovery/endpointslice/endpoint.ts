@@ -5,15 +5,10 @@
  * Upstream: staging/src/k8s.io/endpointslice/utils.go, staging/src/k8s.io/endpointslice/util/controller_utils.go
  */
 
-import type { KubeObject } from '../../../api/object.ts'
 import { forgetful } from '../../../std/remembered.ts'
 import { isPodReady, isPodTerminal, type Pod, type PodContainer } from '../../core/pod/pod-state.ts'
 import type { Endpoint, EndpointPort, Service, ServicePort } from './endpointslice.ts'
 import { inOrder } from './port-order.ts'
-
-const ZONE = 'topology.kubernetes.io/zone'
-
-export const zoneOf = (node: KubeObject): string | undefined => node.metadata.labels?.[ZONE]
 
 /** All addresses as one text. Most have one, which is not stored as a list. */
 const addressText = ({ status }: Pod): string =>
@@ -88,7 +83,7 @@ export function referenceTo({ namespace, name, uid }: Pod['metadata']): Referenc
 /** Undefined when the Pod has no address of this type. */
 export function endpointOf(
   pod: Pod,
-  node: KubeObject | undefined,
+  zone: string | undefined,
   service: Service,
   addressType: string,
 ): Endpoint | undefined {
@@ -98,7 +93,6 @@ export function endpointOf(
   const terminating = pod.metadata.deletionTimestamp !== undefined
   const ready = Boolean(service.spec.publishNotReadyAddresses) || (serving && !terminating)
   const hostname = hostnameOf(pod, service)
-  const zone = node && zoneOf(node)
   const endpoint: Writable<Endpoint> = { addresses, conditions: conditionsOf(ready, serving, terminating) }
   if (hostname) endpoint.hostname = hostname
   endpoint.targetRef = referenceTo(pod.metadata)

@@ -6,10 +6,10 @@ import { following } from '../../../client/following.ts'
 import type { Sorted } from '../../../std/sorted.ts'
 import type { Pod } from '../../core/pod/pod-state.ts'
 import type { EndpointSlice, Service } from './endpointslice.ts'
-import { placesOf } from './places.ts'
 import { podsFoundBy, selectsPod } from './selection.ts'
 import type { Drafted } from './slices.ts'
 import type { PodChange } from './trigger-time.ts'
+import { placesIn } from './wanted.ts'
 
 export interface LastLook {
   /** The Service as it was; undefined when nothing is known. */
@@ -36,7 +36,7 @@ export const lastLookAt = following<Service, Pod, LastLook>({
   isAbout: selectsPod,
   begin: newLook,
   change: (_, { changes }, before, after) => void changes.push({ before, after }),
-  basis: placesOf,
+  basis: placesIn,
 })
 
 const isWritten = (draft: Drafted, slice: EndpointSlice): boolean =>

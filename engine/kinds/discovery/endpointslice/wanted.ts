@@ -3,6 +3,8 @@
  */
 
 import type { View } from '../../../client/controller.ts'
+import { sortedFrom } from '../../../std/sorted.ts'
+import { type Places, placesOf } from '../../core/node/places.ts'
 import type { Pod } from '../../core/pod/pod-state.ts'
 import { belongs, endpointOf, portsOf } from './endpoint.ts'
 import type { Service } from './endpointslice.ts'
@@ -15,18 +17,22 @@ export interface Wanted {
   readonly lost: Pod[]
 }
 
-function put(view: View, service: Service, { groups, lost }: Wanted, pod: Pod): void {
+/** A view that keeps no versions lists its nodes. */
+export const placesIn = (view: View): Places =>
+  placesOf(view.version?.('nodes') ?? sortedFrom(view.list('nodes').map((node) => [node.metadata.name, node])))
+
+function put({ ofNodes }: Places, service: Service, { groups, lost }: Wanted, pod: Pod): void {
   if (!belongs(pod, true)) return
   const { name } = pod.metadata
-  const node = view.get('nodes', pod.spec.nodeName ?? '')
-  if (!node && !service.spec.publishNotReadyAddresses) {
+  const place = ofNodes.get(pod.spec.nodeName ?? '')
+  if (!place && !service.spec.publishNotReadyAddresses) {
     lost.push(pod)
     return
   }
   const ports = portsOf(service, pod)
   const id = portsId(ports)
   for (const [addressType, ofType] of groups) {
-    const endpoint = endpointOf(pod, node, service, addressType)
+    const endpoint = endpointOf(pod, place?.zone, service, addressType)
     if (!endpoint) continue
     let group = ofType.get(id)
     if (!group) ofType.set(id, (group = { ports, endpoints: new Map() }))
@@ -41,6 +47,7 @@ export function wantedOf(view: View, service: Service, pods: readonly Pod[]): Wa
   const groups = new Map<string, Map<string, PortGroup>>()
   for (const type of types) groups.set(type, new Map())
   const wanted: Wanted = { groups, lost: [] }
-  for (const pod of pods) put(view, service, wanted, pod)
+  const places = placesIn(view)
+  for (const pod of pods) put(places, service, wanted, pod)
   return wanted
 }

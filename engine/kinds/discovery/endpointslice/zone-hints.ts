@@ -5,7 +5,7 @@
  */
 import type { KubeObject } from '../../../api/object.ts'
 import type { View } from '../../../client/controller.ts'
-import { zoneOf } from './endpoint.ts'
+import { ZONE } from '../../core/node/places.ts'
 import type { Endpoint, EndpointSlice } from './endpointslice.ts'
 import { type HintEvent, type Hinted, isReady, nowhere, type Rehint, rehinted, withHints } from './hints.ts'
 import type { Division, Drafted } from './slices.ts'
@@ -37,7 +37,7 @@ function zoneShares(view: View): ReadonlyMap<string, number> | undefined {
   let total = 0
   for (const node of view.list<Node>('nodes')) {
     if (!takesPart(node)) continue
-    const zone = zoneOf(node)
+    const zone = node.metadata.labels?.[ZONE]
     const cpu = milliCpus(node.status?.allocatable?.cpu ?? '0')
     if (!zone || !cpu) return undefined
     cpus.set(zone, (cpus.get(zone) ?? 0) + cpu)
