@@ -50,28 +50,32 @@ function afterSeveral(old: Stored, now: Stored, { who, time, shape }: Writing): 
   return managedAfterUpdate(entries, versions, who, time, undefined)
 }
 
-/** The metadata of an object that gets another status, and is otherwise as it was. */
-function afterStatus(old: Stored, status: StatusFields, writing: Writing): KubeObject['metadata'] {
-  const { who, time, shape, resourceVersion } = writing
+/** Who owns what of an object that gets another status, and is otherwise as it was. */
+function afterStatus(old: Stored, status: StatusFields, writing: Writing): Entries {
+  const { who, time, shape } = writing
   const versions = { old: old.status!, now: status, shape: statusShape(shape) }
-  const managedFields =
+  return (
     afterOnlyWriter(old.metadata.managedFields, versions, who, time) ?? afterSeveral(old, { ...old, status }, writing)
-  return { ...old.metadata, managedFields, resourceVersion }
+  )
 }
 
 /** A kubelet says beside its patch what that comes to, where the status is still the one that it knows. */
 function asForeseen(old: Stored, { uid, of, status }: Foreseen, writing: Writing): KubeObject | undefined {
   if (uid !== old.metadata.uid || !equalJson(of, old.status)) return undefined
   const { apiVersion, kind, spec } = old
+  const managedFields = afterStatus(old, status as StatusFields, writing)
+  const metadata = { ...old.metadata, managedFields, resourceVersion: writing.resourceVersion }
   // Named one by one, the fields of an object lie in one piece.
-  return { apiVersion, kind, metadata: afterStatus(old, status as StatusFields, writing), spec, status } as Stored
+  return { apiVersion, kind, metadata, spec, status } as Stored
 }
 
 /** A controller puts a status into what it has seen. */
-const asTold = (old: Stored, now: Stored, writing: Writing): KubeObject | undefined =>
-  now.metadata === old.metadata && now.spec === old.spec && now.status && !equalJson(now.status, old.status)
-    ? { ...now, metadata: afterStatus(old, now.status, writing) }
-    : undefined
+function asTold(old: Stored, now: Stored, writing: Writing): KubeObject | undefined {
+  if (now.metadata !== old.metadata || now.spec !== old.spec || !now.status || equalJson(now.status, old.status))
+    return undefined
+  const managedFields = afterStatus(old, now.status, writing)
+  return { ...now, metadata: { ...old.metadata, managedFields, resourceVersion: writing.resourceVersion } }
+}
 
 /** Whether an object can take the place of the one that is stored: it says nothing of its identity, or the truth. */
 const isNext = ({ uid, resourceVersion }: Partial<ObjectMeta>, old: ObjectMeta): boolean =>
@@ -86,8 +90,8 @@ function asMade(old: Stored, now: Stored, writing: Writing): KubeObject | undefi
   if (!managedFields || !isNext(now.metadata, old.metadata)) return undefined
   const { uid, creationTimestamp, generation = 0 } = old.metadata
   const count = strategy.bumpsGeneration?.(now as never, old as never)
-  const counted = count !== undefined && { generation: count ? generation + 1 : generation }
-  const metadata = { ...now.metadata, managedFields, resourceVersion, ...counted, uid, creationTimestamp }
+  const metadata = { ...now.metadata, managedFields, resourceVersion, uid, creationTimestamp }
+  if (count !== undefined) metadata.generation = count ? generation + 1 : generation
   const next = { ...now, metadata }
   return changesNothing(next, old) ? undefined : next
 }

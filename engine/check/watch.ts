@@ -58,8 +58,8 @@ function lookAtChange(questions: Questions, change: LoggedChange, world: World, 
 function look(list: Watchlist, watched: Watched, world: World, fact: Fact): Watched {
   const facts = watched.facts + 1
   let { seen, broken } = watched
-  const from = storeOf(watched.world).revision
-  if (storeOf(world).revision === from) return { world, broken, seen, facts }
+  const { revision: from, collections } = storeOf(watched.world)
+  if (storeOf(world).collections === collections) return { world, broken, seen, facts }
   const found: Broken[] = []
   for (const change of newsSince(storeOf(world), from) ?? []) {
     const questions = list.about(change.resource)
@@ -83,8 +83,8 @@ export function runWatched(
     const due = nextDue(state.world.agenda)
     if (due === undefined || due > until)
       return { ...state, world: { ...state.world, now: Math.max(state.world.now, until) } }
-    const [world, fact] = stepTold(state.world)!
-    state = look(list, state, world, fact)
+    const told = stepTold(state.world)!
+    state = look(list, state, told[0], told[1])
     if (state.broken.length > 0) return state
   }
   return state

@@ -42,17 +42,18 @@ function clockOf(unix: Millis): string {
   return `${pad(Math.floor(second / 3600), 2)}:${pad(Math.floor(second / 60) % 60, 2)}:${pad(second % 60, 2)}`
 }
 
-let lastSecond = Number.NaN
-let lastText = ''
+/** The latest that were asked for, by their seconds: mostly now, and when something began. */
+const latest = Array.from({ length: 16 }, () => ({ second: Number.NaN, text: '' }))
 
 /** metav1.Time of an instant of Unix time: `2026-01-05T09:00:00Z`. Joined in one go, because engines compare texts slowly that are made of pieces. */
 export function unixTimestamp(unix: Millis): string {
   const second = Math.floor(unix / 1000)
-  if (second !== lastSecond) {
-    lastText = [dateOf(unix), 'T', clockOf(unix), 'Z'].join('')
-    lastSecond = second
+  const known = latest[second & 15]!
+  if (second !== known.second) {
+    known.text = [dateOf(unix), 'T', clockOf(unix), 'Z'].join('')
+    known.second = second
   }
-  return lastText
+  return known.text
 }
 
 /** metav1.Time of a world's instant. */

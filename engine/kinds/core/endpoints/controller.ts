@@ -43,6 +43,7 @@ type Metadata = Partial<KubeObject['metadata']>
 /** What was there stays but for labels and annotations, which are the controller's. The latter stand at the end. */
 function metadataFor(service: Service, old: Endpoints | undefined, annotations: Metadata['annotations']): Metadata {
   const { name, namespace = '' } = service.metadata
+  if (annotations && old?.metadata.annotations) return { ...old.metadata, labels: labelsFor(service), annotations }
   const before = (old?.metadata ?? { name, namespace }) as Readonly<Record<string, unknown>>
   const metadata: Record<string, unknown> = {}
   for (const field in before) if (field !== 'annotations') metadata[field] = before[field]
