@@ -5,7 +5,7 @@ import { partsBetween, visitDifferences, visitPartDifferences } from './sorted-d
 
 type Edit = readonly [key: number, value: number | undefined]
 
-const edits = fc.array(fc.tuple(fc.nat(300), fc.option(fc.nat(5), { nil: undefined })), { maxLength: 200 })
+const edits = fc.array(fc.tuple(fc.nat(300), fc.option(fc.nat(5), { nil: undefined })), { maxLength: 200, size: 'max' })
 
 const edited = (map: Sorted<number, number>, list: readonly Edit[]): Sorted<number, number> =>
   list.reduce(
@@ -13,13 +13,14 @@ const edited = (map: Sorted<number, number>, list: readonly Edit[]): Sorted<numb
     map,
   )
 
-test('every difference between two versions is told, and nothing else', () => {
+test('every difference between two versions is told in order, and nothing else', () => {
   fc.assert(
     fc.property(edits, edits, (first, second) => {
       const before = edited(emptySorted<number, number>(), first)
       const after = edited(before, second)
       const told = new Map<number, readonly [number | undefined, number | undefined]>()
       visitDifferences(before, after, (key, old, now) => void told.set(key, [old, now]))
+      expect([...told.keys()]).toEqual([...told.keys()].sort((one, other) => one - other))
       const keys = new Set([...sortedEntries(before), ...sortedEntries(after)].map(([key]) => key))
       for (const key of keys) {
         const [old, now] = [getSorted(before, key), getSorted(after, key)]
@@ -63,4 +64,17 @@ test('a map that has grown in the middle tells of what has come', () => {
   const told: number[] = []
   visitDifferences(before, edited(before, come), (key) => void told.push(key))
   expect(told).toEqual(come.map(([key]) => key))
+})
+
+test('maps that share nothing are compared, however differently they are built', () => {
+  const rising = Array.from({ length: 3000 }, (_, key): Edit => [key, key])
+  const before = edited(emptySorted<number, number>(), rising)
+  const after = edited(emptySorted<number, number>(), [...rising.slice(1).toReversed(), [1500, -1], [3000, 0]])
+  const told: unknown[] = []
+  visitDifferences(before, after, (...difference) => void told.push(difference))
+  expect(told).toEqual([
+    [0, 0, undefined],
+    [1500, 1500, -1],
+    [3000, undefined, 0],
+  ])
 })

@@ -4,12 +4,17 @@ import {
   deleteSorted,
   emptySorted,
   firstSorted,
+  getNamed,
   getSorted,
+  inOneLeaf,
   type Sorted,
   setSorted,
   sortedEntries,
+  sortedFrom,
   sortedSize,
 } from './sorted.ts'
+
+const byKey = ([one]: [string, number], [other]: [string, number]): number => (one < other ? -1 : 1)
 
 const step = fc.record({ key: fc.integer({ min: 0, max: 400 }), value: fc.option(fc.nat(), { nil: undefined }) })
 
@@ -42,4 +47,41 @@ test('writing what is there already returns the same map', () => {
   const map = setSorted(emptySorted<string>(), 'a', 'x')
   expect(setSorted(map, 'a', 'x')).toBe(map)
   expect(deleteSorted(map, 'b')).toBe(map)
+})
+
+test('maps of the same size that are written in turn do not take each other’s ways', () => {
+  const filled = (step: number) => sortedFrom(Array.from({ length: 200 }, (_, at) => [`key-${at * step}`, at]))
+  const turn = fc.record({ of: fc.nat(2), key: fc.nat(600), value: fc.option(fc.nat(), { nil: undefined }) })
+  fc.assert(
+    fc.property(fc.array(turn, { minLength: 100, maxLength: 300 }), (turns) => {
+      const maps = [1, 2, 3].map(filled)
+      const natives = maps.map((map) => new Map(sortedEntries(map)))
+      for (const { of, key: number, value } of turns) {
+        const key = `key-${number}`
+        expect(maps.map((map) => getSorted(map, key))).toEqual(natives.map((native) => native.get(key)))
+        maps[of] = value === undefined ? deleteSorted(maps[of]!, key) : setSorted(maps[of]!, key, value)
+        if (value === undefined) natives[of]!.delete(key)
+        else natives[of]!.set(key, value)
+      }
+      expect(maps.map((map) => sortedEntries(map))).toEqual(natives.map((native) => [...native].sort(byKey)))
+    }),
+    { numRuns: 20 },
+  )
+})
+
+test('a name is found in every version of a map, whichever was looked into before', () => {
+  const few = sortedFrom([['pods', 1]])
+  const more = setSorted(few, 'nodes', 2)
+  const versions = [few, more, setSorted(more, 'pods', 3), deleteSorted(more, 'pods'), few]
+  expect(versions.map((map) => getNamed(map, 'pods'))).toEqual([1, 1, 3, undefined, 1])
+  expect(versions.map((map) => getNamed(map, 'nodes'))).toEqual([undefined, 2, 2, 2, undefined])
+})
+
+test('a map in one leaf is a map like any other', () => {
+  const entries = Array.from({ length: 50 }, (_, at) => [`client-${at}`, at] as const)
+  const map = setSorted(inOneLeaf(entries), 'client-7', -7)
+  expect(map.height).toBe(0)
+  expect(sortedEntries(setSorted(map, 'another', 0))).toEqual(
+    sortedEntries(sortedFrom<number, string>([...entries, ['client-7', -7], ['another', 0]])),
+  )
 })

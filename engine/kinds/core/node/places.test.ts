@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import type { KubeObject } from '../../../api/object.ts'
+import { deleteSorted, setSorted, sortedFrom } from '../../../std/sorted.ts'
+import { placesOf, REGION, ZONE } from './places.ts'
+
+const node = (name: string, labels: Record<string, string> = {}): KubeObject => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name, uid: name, resourceVersion: '1', creationTimestamp: '', labels },
+})
+
+const WEST = { [ZONE]: 'west-1a', [REGION]: 'west-1' }
+
+const nodes = sortedFrom([
+  ['one', node('one', WEST)],
+  ['two', node('two')],
+])
+
+test('places are those of the nodes that are asked about, whichever were before', () => {
+  expect([...placesOf(deleteSorted(nodes, 'one')).ofNodes.keys()]).toEqual(['two'])
+  expect(placesOf(nodes).ofNodes.get('one')).toEqual({ zone: 'west-1a', region: 'west-1' })
+  expect(placesOf(setSorted(nodes, 'one', node('one'))).ofNodes.get('one')).toEqual({})
+})
+
+test('they are the same object until a node comes, goes or moves', () => {
+  const before = placesOf(nodes)
+  expect(placesOf(setSorted(nodes, 'one', node('one', { ...WEST, disk: 'fast' })))).toBe(before)
+  const moved = placesOf(setSorted(nodes, 'two', node('two', WEST)))
+  expect(moved).not.toBe(before)
+  expect(placesOf(deleteSorted(nodes, 'two'))).not.toBe(moved)
+})

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest'
+import { footprintOf } from './footprint.ts'
+import { nodeFacts } from './node-facts.ts'
+import { addNode, emptySnapshot, place, type Snapshot } from './snapshot.ts'
+import { type Description, plainTallies, rememberingTallies } from './tally.ts'
+
+const NODES = ['one', 'two', 'three']
+
+/** More than are remembered. */
+const APPS = Array.from({ length: 700 }, (_, app) => `app-${app}`)
+
+const metadata = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: '' })
+
+const empty = NODES.reduce(
+  (snapshot, name) => addNode(snapshot, nodeFacts({ apiVersion: 'v1', kind: 'Node', metadata: metadata(name) })),
+  emptySnapshot(),
+)
+
+function withPod(snapshot: Snapshot, app: string, index: number): Snapshot {
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { ...metadata(app), labels: { app } },
+    spec: { containers: [] },
+  }
+  return place(snapshot, app, NODES[index % NODES.length]!, footprintOf(pod))
+}
+
+const podsOf = (app: string): Description => ({
+  text: app,
+  label: `app=${app}`,
+  fits: ({ labels }) => labels.app === app,
+})
+
+const byNode = ({ bySlot }: { readonly bySlot: Int32Array }): number[] => [...bySlot.slice(0, NODES.length)]
+
+test('a tally that takes the place of a forgotten one has none of its counts', () => {
+  let snapshot = empty
+  for (const [index, app] of APPS.entries()) {
+    snapshot = withPod(snapshot, app, index)
+    expect(byNode(rememberingTallies(snapshot)(podsOf(app)))).toEqual(byNode(plainTallies(snapshot)(podsOf(app))))
+  }
+})
+
+test('all tallies of one snapshot stay valid, however many are asked for', () => {
+  const snapshot = APPS.reduce(withPod, empty)
+  const descriptions = APPS.map(podsOf)
+  const tallies = descriptions.map(rememberingTallies(snapshot))
+  expect(tallies.map(byNode)).toEqual(descriptions.map(plainTallies(snapshot)).map(byNode))
+})
