@@ -28,6 +28,8 @@ import { onSessionOpened, onSessionTyped } from '../session.ts'
 import { after, keepRecord, recordOf, type Turn } from '../turn.ts'
 import { noRuntimeAt, SOCKET } from './kubelet-problem.ts'
 import { logPath } from './pod-logs.ts'
+import { containerSpec, runtimeLabels } from './runtime-spec.ts'
+import { runtimeTypeOf } from './runtimes.ts'
 import { isUp, servicesOf } from './service.ts'
 import { beginTalk, goOn, type Talk, type Talked } from './talk.ts'
 
@@ -272,13 +274,6 @@ const instant = (at: Millis): string => (at <= 0 ? '0001-01-01T00:00:00Z' : time
 
 const inspect = withMeant(({ turn }, { record, container }) => {
   const { id, name, attempt, state, createdAt, startedAt, finishedAt, exitCode, reason, message } = container
-  const { namespace, name: pod, uid } = record.pod.metadata
-  const labels = {
-    'io.kubernetes.container.name': name,
-    'io.kubernetes.pod.name': pod,
-    'io.kubernetes.pod.namespace': namespace,
-    'io.kubernetes.pod.uid': uid,
-  }
   const status = {
     createdAt: instant(createdAt),
     exitCode,
@@ -286,7 +281,7 @@ const inspect = withMeant(({ turn }, { record, container }) => {
     id,
     image: { image: container.imageName },
     imageRef: `${container.imageName.replace(/:[^/:]*$/, '')}@${container.imageDigest}`,
-    labels,
+    labels: runtimeLabels(record.pod, name),
     logPath: logPath(record, container),
     message,
     metadata: { attempt, name },
@@ -295,7 +290,9 @@ const inspect = withMeant(({ turn }, { record, container }) => {
     state: `CONTAINER_${state.toUpperCase()}`,
   }
   const sandboxID = sandboxId(turn, record, record.runtime.sandboxes[0] ?? { attempt: 0 })
-  return say(`${JSON.stringify({ info: { sandboxID }, status }, null, 2)}\n`)
+  const runtimeSpec = containerSpec(turn.machine, record, container)
+  const info = { runtimeSpec, runtimeType: runtimeTypeOf(turn, record.pod), sandboxID }
+  return say(`${JSON.stringify({ info, status }, null, 2)}\n`)
 })
 
 /** The runtime does it a moment later, and the kubelet finds out when it looks. */

@@ -3,7 +3,7 @@
  * and no kubelet finds what he brings. It is how an image gets to a machine that no registry serves.
  *
  * Upstream: cmd/ctr of github.com/containerd/containerd/v2
- * Left out: everything but images and the list of containers; removing images; other namespaces, which keep nothing here; the sandboxes' own containers;
+ * Left out: everything but images and what there is to know of containers; removing images; other namespaces, which keep nothing here; the sandboxes' image;
  * platforms other than the machine's, of which most images have some.
  */
 import { absolutePath, afterInput, type Command, type CommandHost, type Finished } from '../../shell/command.ts'
@@ -11,6 +11,7 @@ import { sortedValues } from '../../std/sorted.ts'
 import { alignRows } from '../../std/table.ts'
 import { timestamp } from '../../std/time.ts'
 import type { ProgramHost } from '../images/program.ts'
+import type { PodRecord } from '../kubelet/pod-record.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
 import { nodeChanged } from '../node.ts'
 import { imageIn } from '../podman/archives.ts'
@@ -20,8 +21,11 @@ import { isBadReference, parseImage } from '../runtime/image-reference.ts'
 import { type ImageOnDisk, withImage } from '../runtime/image-store.ts'
 import { fetchImage } from '../runtime/registry.ts'
 import type { Turn } from '../turn.ts'
+import { sandboxId } from './crictl.ts'
+import { SANDBOX_IMAGE } from './files.ts'
 import { noRuntimeAt, SOCKET } from './kubelet-problem.ts'
-import { isInGvisor } from './runtimes.ts'
+import { containerSpec, runtimeLabels, sandboxSpec } from './runtime-spec.ts'
+import { runtimeTypeOf } from './runtimes.ts'
 import { isUp, servicesOf } from './service.ts'
 
 const CLUSTER = 'k8s.io'
@@ -29,6 +33,7 @@ const CLUSTER = 'k8s.io'
 interface Question {
   readonly turn: Turn
   readonly host: CommandHost
+  readonly namespace: string
   readonly isCluster: boolean
   readonly operands: readonly string[]
   readonly isQuiet: boolean
@@ -129,17 +134,54 @@ function tagImage({ turn, isCluster, operands: [name = '', ...others] }: Questio
 
 // ---- containers ----
 
-function listContainers({ turn, isCluster, isQuiet }: Question): Finished {
-  const found = (isCluster ? recordsIn(turn.machine) : [])
-    .flatMap((record) => record.runtime.containers.map((container) => ({ container, pod: record.pod })))
-    .sort((one, other) => (one.container.id < other.container.id ? -1 : 1))
-  if (isQuiet) return { out: found.map(({ container }) => `${container.id}\n`).join('') }
-  const rows = found.map(({ container, pod }) => [
-    container.id,
-    container.imageName,
-    isInGvisor(turn, pod) ? 'io.containerd.runsc.v1' : 'io.containerd.runc.v2',
-  ])
+/** To containerd a sandbox is a container like the others. */
+interface Contained {
+  readonly ID: string
+  readonly Labels: object
+  readonly Image: string
+  readonly Runtime: { readonly Name: string }
+  readonly CreatedAt: string
+  readonly Spec: object
+}
+
+function containedOf(turn: Turn, record: PodRecord): readonly Contained[] {
+  const { pod, runtime } = record
+  const Runtime = { Name: runtimeTypeOf(turn, pod) }
+  const sandboxes = runtime.sandboxes.toReversed().map((sandbox) => {
+    const ID = sandboxId(turn, record, sandbox)
+    const Labels = { 'io.cri-containerd.kind': 'sandbox', ...runtimeLabels(pod) }
+    const CreatedAt = timestamp(sandbox.createdAt)
+    return { ID, Labels, Image: SANDBOX_IMAGE, Runtime, CreatedAt, Spec: sandboxSpec(turn.machine, pod, ID) }
+  })
+  const containers = runtime.containers.toReversed().map((container) => ({
+    ID: container.id,
+    Labels: { 'io.cri-containerd.kind': 'container', ...runtimeLabels(pod, container.name) },
+    Image: container.imageName,
+    Runtime,
+    CreatedAt: timestamp(container.createdAt),
+    Spec: containerSpec(turn.machine, record, container),
+  }))
+  return [...sandboxes, ...containers]
+}
+
+/** Pod by Pod, each with its sandbox first. */
+const containedIn = ({ turn, isCluster }: Question): readonly Contained[] =>
+  isCluster ? recordsIn(turn.machine).flatMap((record) => containedOf(turn, record)) : []
+
+function listContainers(question: Question): Finished {
+  const found = containedIn(question)
+  if (question.isQuiet) return { out: found.map(({ ID }) => `${ID}\n`).join('') }
+  const rows = found.map(({ ID, Image, Runtime }) => [ID, Image, Runtime.Name])
   return { out: tableOf([['CONTAINER', 'IMAGE', 'RUNTIME'], ...rows], 4, 4) }
+}
+
+/** Unlike crictl it wants the whole id. */
+function tellContainer(question: Question): Finished {
+  const [id] = question.operands
+  if (!id) return fail('container id must be provided: invalid argument')
+  const found = containedIn(question).find(({ ID }) => ID === id)
+  if (!found) return fail(`container "${id}" in namespace "${question.namespace}": not found`)
+  return { out: `${JSON.stringify(found, null, 4)}\n` }
 }
 
 const listNamespaces: Verb = ({ isQuiet }) => ({
@@ -160,11 +202,11 @@ const listNamespaces: Verb = ({ isQuiet }) => ({
 /** Each group has longer and shorter names. */
 const GROUPS: readonly (readonly [names: RegExp, verbs: Readonly<Record<string, Verb>>])[] = [
   [/^(?:images?|i)$/, { ls: listImages, list: listImages, import: importImage, pull: pullImage, tag: tagImage }],
-  [/^(?:containers?|c)$/, { ls: listContainers, list: listContainers }],
+  [/^(?:containers?|c)$/, { ls: listContainers, list: listContainers, info: tellContainer }],
   [/^(?:namespaces?|ns)$/, { ls: listNamespaces, list: listNamespaces }],
 ]
 
-const KNOWN = 'images with ls, import, pull and tag, containers ls, and namespaces ls'
+const KNOWN = 'images with ls, import, pull and tag, containers with ls and info, and namespaces ls'
 
 /** Flags that matter to nobody here, but have a word after them. */
 const WITH_VALUE = /^--?(?:a|address|timeout|connect-timeout|platform|base-name|snapshotter|label|u|user)$/
@@ -204,5 +246,5 @@ export const ctr = (program: ProgramHost): Command<string> =>
     const verbs = GROUPS.find(([names]) => names.test(group))?.[1] ?? {}
     if (!Object.hasOwn(verbs, name)) return { err: `ctr: kubefold models only ${KNOWN}\n`, code: 1 }
     const isQuiet = flags.some((flag) => /^--?q(?:uiet)?$/.test(flag))
-    return verbs[name]!({ turn, host, isCluster: namespace === CLUSTER, operands, isQuiet, input })
+    return verbs[name]!({ turn, host, namespace, isCluster: namespace === CLUSTER, operands, isQuiet, input })
   })

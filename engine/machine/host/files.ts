@@ -71,11 +71,14 @@ const FLANNEL = `{
 }
 `
 
+/** What the container runs that holds a Pod's network. */
+export const SANDBOX_IMAGE = 'registry.k8s.io/pause:3.10.2'
+
 /** As containerd tells them, but for the driver of control groups, which every guide has one change. */
 export const RUNTIME_SETTINGS = `version = 3
 
 [plugins.'io.containerd.cri.v1.images'.pinned_images]
-  sandbox = 'registry.k8s.io/pause:3.10.2'
+  sandbox = '${SANDBOX_IMAGE}'
 
 [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc]
   runtime_type = 'io.containerd.runc.v2'
@@ -163,7 +166,7 @@ WantedBy=multi-user.target
 
 /** Programs that an administrator reaches for. Those that are not modelled say so. */
 const PROGRAMS =
-  'apt-cache apt-mark systemctl journalctl crictl ctr nerdctl runc kubelet kubeadm kubectl containerd gpg hostnamectl lsmod modprobe swapoff swapon runsc containerd-shim-runsc-v1 etcdctl etcdutl hexdump openssl curl wget ping traceroute ip bridge ss ps top free uptime kill pidof pgrep pkill netstat ifconfig arp route nc dig nslookup sysctl iptables-save nft ipvsadm ipset lsblk mount umount vi vim nano less time watch reboot shutdown poweroff useradd passwd sudo su exit'
+  'apt-cache apt-mark systemctl journalctl crictl ctr nerdctl runc kubelet kubeadm kubectl containerd gpg hostnamectl lsmod modprobe swapoff swapon runsc containerd-shim-runsc-v1 etcdctl etcdutl hexdump openssl curl wget ping traceroute ip bridge ss ps top free uptime kill pidof pgrep pkill netstat ifconfig arp route nc dig nslookup sysctl iptables iptables-save nft ipvsadm ipset conntrack socat jq lsb_release lsblk mount umount vi vim nano less time watch reboot shutdown poweroff useradd passwd sudo su exit'
 
 const DIRECTORIES =
   '/boot /etc/apt /etc/apt/keyrings /etc/modules-load.d /etc/sysctl.d /etc/kubernetes /etc/kubernetes/manifests /mnt /opt /opt/cni /opt/cni/bin /proc /var/lib /var/lib/kubelet /var/lib/containerd /var/log/pods /var/log/containers /var/lib/kubelet/pods'

@@ -14,6 +14,7 @@ import { CONTAINERD_CONFIG, fileOn } from './files.ts'
 /** What each is made of (`io.containerd.runsc.v1`), by the name that a RuntimeClass calls its handler. */
 export type Runtimes = Readonly<Record<string, string>>
 
+const RUNC = 'io.containerd.runc.v2'
 const GVISOR = 'io.containerd.runsc.v1'
 
 /** The section's name in the two versions of the file; each ignores the other's. */
@@ -57,6 +58,9 @@ export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | 
   return `failed to start sandbox "${id}": failed to create containerd task: failed to start shim: failed to resolve runtime path: ${why}`
 }
 
+/** What its containers are made with: `io.containerd.runc.v2`, unless its class says otherwise. */
+export const runtimeTypeOf = (turn: Turn, pod: Pod): string =>
+  (pod.spec.runtimeClassName !== undefined && typeFor(turn, pod)) || RUNC
+
 /** Whether its containers talk to a kernel of their own instead of the machine's. */
-export const isInGvisor = (turn: Turn, pod: Pod): boolean =>
-  pod.spec.runtimeClassName !== undefined && typeFor(turn, pod) === GVISOR
+export const isInGvisor = (turn: Turn, pod: Pod): boolean => runtimeTypeOf(turn, pod) === GVISOR

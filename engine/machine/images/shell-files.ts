@@ -6,8 +6,10 @@ import type { ShellFiles } from '../../shell/command.ts'
 import { readDevice } from '../../shell/devices.ts'
 import { part } from '../../std/part.ts'
 import { rightsText } from '../kubelet/capabilities.ts'
+import { oomScoreOf } from '../kubelet/oom-score.ts'
 import type { Mount } from '../runtime/file-tree.ts'
 import { treeFiles } from '../runtime/tree-files.ts'
+import { HOST } from '../slice.ts'
 import { userName } from './accounts.ts'
 import type { ProgramHost } from './program.ts'
 import { roomIn } from './room.ts'
@@ -59,12 +61,21 @@ function commandLine(host: ProgramHost): string {
 const environment = (host: ProgramHost): string =>
   host.environment.map(([name, value]) => `${name}=${value}\0`).join('')
 
+/** Who has logged in to the machine is in no Pod. */
+function oomScore(host: ProgramHost): string {
+  const { turn, pod, container } = host.kernel()
+  if (pod.pod.metadata.uid === HOST) return '0\n'
+  return `${oomScoreOf(pod.pod, container, turn.machine.capacity.memoryBytes)}\n`
+}
+
 const PROC: Readonly<Record<string, (host: ProgramHost) => string>> = {
   '/proc/mounts': mountLines,
   '/proc/self/mounts': mountLines,
   '/proc/1/mounts': mountLines,
   '/proc/1/cmdline': commandLine,
   '/proc/1/environ': environment,
+  '/proc/1/oom_score_adj': oomScore,
+  '/proc/self/oom_score_adj': oomScore,
   '/proc/1/status': rights,
   '/proc/self/status': rights,
   '/proc/self/uid_map': users,

@@ -10,27 +10,38 @@ import { directory, type Mount, noFiles, textFile } from '../runtime/file-tree.t
 import { amountOf, milliOf } from './amount.ts'
 import type { PodRecord } from './pod-record.ts'
 
-const PERIOD_MICROSECONDS = 100_000
+type Resources = NonNullable<Container['resources']>
+
+export const PERIOD_MICROSECONDS = 100_000
 
 /** The kernel takes no less. */
 const LEAST_QUOTA = 1000
 
-const FEWEST_SHARES = 2
+export const FEWEST_SHARES = 2
 const MOST_SHARES = 262_144
 
-/** What is asked for decides who goes first when processors are short: shares from 2 to 262144, as a weight from 1 to 10000. */
-function weightOf({ requests, limits }: NonNullable<Container['resources']>): number {
-  const asked = requests?.cpu ?? limits?.cpu
-  const wanted = asked === undefined ? 0 : Math.floor((milliOf(asked) * 1024) / 1000)
-  const shares = Math.min(Math.max(wanted, FEWEST_SHARES), MOST_SHARES)
-  return 1 + Math.floor(((shares - FEWEST_SHARES) * 9999) / (MOST_SHARES - FEWEST_SHARES))
+/** What is asked for decides who goes first when processors are short. */
+export function sharesOf({ requests, limits }: Resources): number {
+  const wanted = Math.floor((milliOf(requests?.cpu ?? limits?.cpu) * 1024) / 1000)
+  return Math.min(Math.max(wanted, FEWEST_SHARES), MOST_SHARES)
 }
 
-export function controlGroupMount({ had }: PodRecord, container: Container): Mount {
-  const resources = had[container.name] ?? container.resources ?? {}
+/** The same from 1 to 10000. */
+const weightOf = (resources: Resources): number =>
+  1 + Math.floor(((sharesOf(resources) - FEWEST_SHARES) * 9999) / (MOST_SHARES - FEWEST_SHARES))
+
+/** Microseconds of each period; undefined: all there are. */
+export const quotaOf = ({ limits }: Resources): number | undefined =>
+  limits?.cpu === undefined ? undefined : Math.max(LEAST_QUOTA, (milliOf(limits.cpu) * PERIOD_MICROSECONDS) / 1000)
+
+/** What it has, which is not yet what it is to have while its Pod is resized. */
+export const resourcesOf = ({ had }: PodRecord, container: Container): Resources =>
+  had[container.name] ?? container.resources ?? {}
+
+export function controlGroupMount(record: PodRecord, container: Container): Mount {
+  const resources = resourcesOf(record, container)
   const { limits } = resources
-  const quota =
-    limits?.cpu === undefined ? 'max' : Math.max(LEAST_QUOTA, (milliOf(limits.cpu) * PERIOD_MICROSECONDS) / 1000)
+  const quota = quotaOf(resources) ?? 'max'
   const memory = limits?.memory === undefined ? 'max' : amountOf(limits.memory)
   let files = setSorted(noFiles, '', directory())
   files = setSorted(files, '/cpu.max', textFile(`${quota} ${PERIOD_MICROSECONDS}\n`))

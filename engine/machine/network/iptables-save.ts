@@ -7,9 +7,9 @@
 import type { Chains, Match, Range, Rule, TableName, Tables, Target } from './rule.ts'
 import { HOOKS } from './rule.ts'
 
-const hex = (value: number): string => `0x${value.toString(16)}`
+export const hex = (value: number): string => `0x${value.toString(16)}`
 
-const not = (match: { readonly not?: true }): string => (match.not ? '! ' : '')
+export const not = (match: { readonly not?: true }): string => (match.not ? '! ' : '')
 
 const RECENT = '--mask 255.255.255.255 --rsource'
 
@@ -58,16 +58,23 @@ export function printRule(chain: string, rule: Rule): string {
 
 const byName = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
+/** Whether the kernel itself enters a chain. The table mangle has all of those. */
+export const isHook = (chain: string): boolean => (HOOKS.mangle as readonly string[]).includes(chain)
+
+/** In the order in which they are printed: the kernel's own, then the others by name. */
+export const chainNames = (table: TableName, chains: Chains): readonly string[] => [
+  ...HOOKS[table],
+  ...Object.keys(chains)
+    .filter((chain) => !isHook(chain))
+    .sort(byName),
+]
+
 function printTable(name: TableName, chains: Chains): string {
-  const hooks: readonly string[] = HOOKS[name]
-  const own = Object.keys(chains)
-    .filter((chain) => !hooks.includes(chain))
-    .sort(byName)
+  const names = chainNames(name, chains)
   const lines = [
     `*${name}`,
-    ...hooks.map((chain) => `:${chain} ACCEPT [0:0]`),
-    ...own.map((chain) => `:${chain} - [0:0]`),
-    ...[...hooks, ...own].flatMap((chain) => (chains[chain] ?? []).map((rule) => printRule(chain, rule))),
+    ...names.map((chain) => `:${chain} ${isHook(chain) ? 'ACCEPT' : '-'} [0:0]`),
+    ...names.flatMap((chain) => (chains[chain] ?? []).map((rule) => printRule(chain, rule))),
     'COMMIT',
   ]
   return `${lines.join('\n')}\n`

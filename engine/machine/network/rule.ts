@@ -1,7 +1,7 @@
 /**
  * The rules a machine's kernel applies to packets: tables hold chains, chains hold rules, a rule matches and then does
  * something. kube-proxy, the kubelet and Flannel each write some of them; `netfilter.ts` follows them for one packet
- * and `iptables-save.ts` prints them.
+ * and `iptables-save.ts` and `iptables-list.ts` print them.
  *
  * Upstream: iptables of the kernel and of netfilter.org, as far as Kubernetes uses it.
  * Left out: matches and targets that no component of the cluster writes.
@@ -61,6 +61,8 @@ export const HOOKS: Readonly<Record<TableName, readonly Hook[]>> = {
   nat: ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'],
   filter: ['INPUT', 'FORWARD', 'OUTPUT'],
 }
+
+export const isTable = (name: string): name is TableName => Object.hasOwn(HOOKS, name)
 
 export const comment = (text: string): Match => ({ match: 'comment', comment: text })
 

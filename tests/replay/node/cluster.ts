@@ -2,6 +2,7 @@
  * The cluster in which the lives of pods are played: three machines, the API server, its controllers and the scheduler, with the
  * recorder's images. Every version of a pod and of an Event is kept as it is written.
  */
+
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { KubeletQuestion } from '../../../engine/apiserver/doors/kubelet.ts'
 import { spelledOut } from '../../../engine/apiserver/in-few-words.ts'
@@ -15,6 +16,7 @@ import { isAtPrompt } from '../../../engine/cluster/terminal.ts'
 import { machineOf, storeOf, terminalOf, type World, withMachine } from '../../../engine/cluster/world.ts'
 import { changesSince, getObject } from '../../../engine/etcd/store.ts'
 import type { Answer } from '../../../engine/index.ts'
+import { CONTAINERD_CONFIG, RUNTIME_SETTINGS } from '../../../engine/machine/host/files.ts'
 import type { RegistryImage } from '../../../engine/machine/runtime/image-content.ts'
 import { withImage } from '../../../engine/machine/runtime/image-store.ts'
 import { nextDue, takeNext } from '../../../engine/std/agenda.ts'
@@ -31,6 +33,8 @@ export interface WrittenVersion {
 
 const TERMINAL = 'main'
 const MEMORY = 25_276_510_208
+/** The recorder's machines have no systemd. */
+const FILES = { [CONTAINERD_CONFIG]: RUNTIME_SETTINGS }
 const ADMIN = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
 
 const warm = new Map<number, World>()
@@ -40,7 +44,11 @@ function warmWorld(seed: number): World {
   const known = warm.get(seed)
   if (known) return known
   const made = settle(
-    newCluster({ seed, addons: false, machines: nodes(3, { mirror: RECORDER_IMAGES, memoryBytes: MEMORY }) }),
+    newCluster({
+      seed,
+      addons: false,
+      machines: nodes(3, { mirror: RECORDER_IMAGES, memoryBytes: MEMORY, files: FILES }),
+    }),
     minutes(5),
   )
   warm.set(seed, made)

@@ -8,7 +8,7 @@ import type { Finished } from '../../../shell/command.ts'
 import { dateText } from '../../../shell/commands/time.ts'
 import { iptablesSave } from '../../network/iptables-save.ts'
 import { POLICY_TABLE, policyTable } from '../../network/policy-table.ts'
-import type { TableName } from '../../network/rule.ts'
+import { isTable } from '../../network/rule.ts'
 import { nftList } from '../../proxy/nft-table.ts'
 import { nftablesRules } from '../../proxy/nftables.ts'
 import type { KernelRules } from '../../turn.ts'
@@ -16,8 +16,6 @@ import type { ProgramHost } from '../program.ts'
 import { isOnMachine, mayUse, rulesOf } from './kernel-view.ts'
 
 const VERSION = 'iptables-save v1.8.11 (nf_tables)'
-
-const isTable = (name: string): name is TableName => name === 'mangle' || name === 'filter' || name === 'nat'
 
 /** A Pod's own network has no rules. */
 export function iptablesSaveIn(host: ProgramHost, [, option, name = '']: readonly string[]): Finished {

@@ -10,12 +10,13 @@ import { dd } from './dd.ts'
 import { df, du } from './disks.ts'
 import { iptablesSaveIn, nft } from './firewall.ts'
 import { ip } from './ip.ts'
+import { iptables } from './iptables.ts'
 import { ipset, ipvsadm } from './ipvs.ts'
 import { isBusybox, mayUse } from './kernel-view.ts'
 import { arp, ifconfig, netstat, route, ss } from './net-tools.ts'
 import { apk, apt } from './packages.ts'
 import { ping, traceroute } from './ping.ts'
-import { gpg, lsmod, modprobe } from './preparation.ts'
+import { gpg, lsbRelease, lsmod, modprobe } from './preparation.ts'
 import { free, nproc, pgrep, pidof, pkill, ps, top, uptime } from './processes.ts'
 import { telnet } from './telnet.ts'
 
@@ -90,12 +91,14 @@ const TOOLS: Readonly<Record<string, Make>> = {
   ifconfig: asked(ifconfig),
   ip: asked(ip),
   ipset: asked(ipset),
+  iptables: asked(iptables),
   'iptables-save': asked(iptablesSaveIn),
   ipvsadm: asked(ipvsadm),
   journalctl: onHost('journalctl'),
   kubeadm: (program) => kubeadm().kubeadm(program),
   kubectl: (program) => kubectl().kubectl(program),
   kubelet: withFiles((_host, { argv, files }) => said(argv, `Kubernetes ${host().installedVersion(files, 'kubelet')}`)),
+  lsb_release: asked((_host, argv) => lsbRelease(argv)),
   lsmod: asked(lsmod),
   modprobe: asked((_host, argv) => modprobe(argv)),
   netstat: asked(netstat),

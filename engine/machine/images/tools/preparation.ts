@@ -2,7 +2,7 @@
  * What guides have one do on a machine before Kubernetes comes: turn swap off, load modules of the kernel, keep the keys of repositories. All of it
  * is done already here, and the commands answer as they do then.
  *
- * Upstream: kmod 30, util-linux 2.38, gnupg 2.2
+ * Upstream: kmod 30, util-linux 2.38, gnupg 2.2, lsb-release 12
  * Left out: what else these commands can do.
  */
 import type { CommandHost, Finished } from '../../../shell/command.ts'
@@ -34,6 +34,12 @@ export function modprobe(argv: readonly string[]): Finished {
     code: 1,
   }
 }
+
+/** Guides ask for the name of the release, to write it into the address of a repository. */
+export const lsbRelease = ([, ...flags]: readonly string[]): Finished =>
+  /^-(cs|sc)$|^-c -s$|^-s -c$/.test(flags.join(' '))
+    ? { out: 'bookworm\n' }
+    : { err: 'lsb_release: kubefold models only "lsb_release -cs"; see /etc/os-release\n', code: 2 }
 
 /** `gpg --dearmor -o FILE`: the key is not looked at by anybody. */
 export function gpg({ argv, files }: CommandHost): Finished {
