@@ -21,11 +21,10 @@ import { isBadReference, parseImage } from '../runtime/image-reference.ts'
 import { type ImageOnDisk, withImage } from '../runtime/image-store.ts'
 import { fetchImage } from '../runtime/registry.ts'
 import type { Turn } from '../turn.ts'
-import { sandboxId } from './crictl.ts'
 import { SANDBOX_IMAGE } from './files.ts'
 import { noRuntimeAt, SOCKET } from './kubelet-problem.ts'
 import { containerSpec, runtimeLabels, sandboxSpec } from './runtime-spec.ts'
-import { runtimeTypeOf } from './runtimes.ts'
+import { runtimeTypeOf, sandboxId } from './runtimes.ts'
 import { isUp, servicesOf } from './service.ts'
 
 const CLUSTER = 'k8s.io'
@@ -148,7 +147,7 @@ function containedOf(turn: Turn, record: PodRecord): readonly Contained[] {
   const { pod, runtime } = record
   const Runtime = { Name: runtimeTypeOf(turn, pod) }
   const sandboxes = runtime.sandboxes.toReversed().map((sandbox) => {
-    const ID = sandboxId(turn, record, sandbox)
+    const ID = sandboxId(turn, pod, sandbox.attempt)
     const Labels = { 'io.cri-containerd.kind': 'sandbox', ...runtimeLabels(pod) }
     const CreatedAt = timestamp(sandbox.createdAt)
     return { ID, Labels, Image: SANDBOX_IMAGE, Runtime, CreatedAt, Spec: sandboxSpec(turn.machine, pod, ID) }

@@ -1,7 +1,7 @@
 /** All that late.ts says only an administrator needs. */
 export { apt, aptCache, aptMark } from './apt.ts'
 export { chroot } from './chroot.ts'
-export { crictl } from './crictl.ts'
+export { crictl } from './crictl/crictl.ts'
 export { ctr } from './ctr.ts'
 export { pluginProblem, RUNTIME_SETTINGS } from './files.ts'
 export { journalctl } from './journal.ts'

@@ -72,7 +72,7 @@ function configProblem(text: string | undefined): string | undefined {
 
 export const SOCKET = 'unix:///run/containerd/containerd.sock'
 
-const SOCKETS: ReadonlySet<string> = new Set([SOCKET, 'unix:///var/run/containerd/containerd.sock'])
+export const SOCKETS: ReadonlySet<string> = new Set([SOCKET, 'unix:///var/run/containerd/containerd.sock'])
 
 export const unavailable = (endpoint: string): string =>
   `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: ${MISSING}"`

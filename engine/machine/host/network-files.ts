@@ -9,7 +9,7 @@ import { subnetEnv } from '../network/flannel.ts'
 import { ADDRESSES } from '../network/ip-command.ts'
 import { type Files, type Mount, noFiles, withText } from '../runtime/file-tree.ts'
 import type { Turn } from '../turn.ts'
-import { sandboxId } from './crictl.ts'
+import { sandboxId } from './runtimes.ts'
 
 /** Nobody sees these as mounts of their own. */
 const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
@@ -23,7 +23,7 @@ function givenAddresses(turn: Turn): Files {
   const given = sortedValues(pods).map(({ address, uid }) => {
     const record = recordIn(machine, uid)
     const [sandbox = { attempt: 0 }] = record?.runtime.sandboxes ?? []
-    return [`/${address}`, `${record ? sandboxId(turn, record, sandbox) : ''}\r\neth0`]
+    return [`/${address}`, `${record ? sandboxId(turn, record.pod, sandbox.attempt) : ''}\r\neth0`]
   })
   return filesOf({ ...Object.fromEntries(given), '/last_reserved_ip.0': lastReserved, '/lock': '' })
 }

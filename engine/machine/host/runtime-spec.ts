@@ -36,9 +36,10 @@ function controlGroupOf(machine: Machine, pod: Pod, id: string): string {
 /** What is not limited is not named. Nothing may be swapped: `swap` counts the memory, too. */
 function limitsOf(resources: NonNullable<Container['resources']>) {
   const bytes = amountOf(resources.limits?.memory)
+  const quota = quotaOf(resources)
   return {
     memory: bytes > 0 ? { limit: bytes, swap: bytes } : {},
-    cpu: { shares: sharesOf(resources), quota: quotaOf(resources), period: PERIOD_MICROSECONDS },
+    cpu: { shares: sharesOf(resources), ...(quota !== undefined && { quota }), period: PERIOD_MICROSECONDS },
   }
 }
 

@@ -45,6 +45,9 @@ const handlerOf = ({ at }: Turn, { spec }: Pod): string =>
 const typeFor = (turn: Turn, pod: Pod): string | undefined =>
   turn.machine.services?.containerd.runtimes?.[handlerOf(turn, pod)]
 
+export const sandboxId = ({ at }: Turn, pod: Pod, attempt: number): string =>
+  hexId(at.draw, 'sandbox', pod.metadata.uid, attempt)
+
 /** Why there is no sandbox for a Pod with a runtime class, in the words of containerd. */
 export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | undefined {
   const handler = handlerOf(turn, pod)
@@ -53,7 +56,7 @@ export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | 
   if (type === undefined) return `failed to get sandbox runtime: no runtime for "${handler}" is configured`
   const program = programOf(type)
   if (PATHS.some((path) => fileOn(turn.machine, `${path}/${program}`))) return undefined
-  const id = hexId(turn.at.draw, 'sandbox', pod.metadata.uid, attempt)
+  const id = sandboxId(turn, pod, attempt)
   const why = `runtime "${type}" binary not installed "${program}": file does not exist`
   return `failed to start sandbox "${id}": failed to create containerd task: failed to start shim: failed to resolve runtime path: ${why}`
 }

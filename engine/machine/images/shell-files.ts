@@ -62,16 +62,22 @@ const environment = (host: ProgramHost): string =>
   host.environment.map(([name, value]) => `${name}=${value}\0`).join('')
 
 /** Who has logged in to the machine is in no Pod. */
+const isLoggedIn = (host: ProgramHost): boolean => host.kernel().pod.pod.metadata.uid === HOST
+
+/** A container takes its own for the root of all. */
+const controlGroup = (host: ProgramHost): string =>
+  isLoggedIn(host) ? '0::/user.slice/user-0.slice/session-1.scope\n' : '0::/\n'
+
 function oomScore(host: ProgramHost): string {
   const { turn, pod, container } = host.kernel()
-  if (pod.pod.metadata.uid === HOST) return '0\n'
-  return `${oomScoreOf(pod.pod, container, turn.machine.capacity.memoryBytes)}\n`
+  return `${isLoggedIn(host) ? 0 : oomScoreOf(pod.pod, container, turn.machine.capacity.memoryBytes)}\n`
 }
 
 const PROC: Readonly<Record<string, (host: ProgramHost) => string>> = {
   '/proc/mounts': mountLines,
   '/proc/self/mounts': mountLines,
   '/proc/1/mounts': mountLines,
+  '/proc/self/cgroup': controlGroup,
   '/proc/1/cmdline': commandLine,
   '/proc/1/environ': environment,
   '/proc/1/oom_score_adj': oomScore,

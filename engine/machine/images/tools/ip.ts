@@ -158,6 +158,8 @@ function changed(host: ProgramHost, asked: Asked): Finished {
 
 export function ip(host: ProgramHost, argv: readonly string[]): Finished {
   const asked = askedOf(argv)
+  if (!asked && hasLargeTools(host))
+    return { err: 'ip: kubefold models only ip address, link, route, neighbour, rule and tunnel\n', code: 1 }
   if (!asked) return busyboxUsage('ip', '[OPTIONS] address|route|link|tunnel|neigh|rule [ARGS]')
   const { object, verb, rest } = asked
   if (CHANGES.has(verb)) return changed(host, asked)
