@@ -3,13 +3,19 @@ export const USERS: Readonly<Record<number, string>> = { 0: 'root', 1000: 'app',
 
 export const userName = (uid: number): string => USERS[uid] ?? String(uid)
 
-/** Whose number this is, by /etc/passwd or /etc/group of the container. */
-export function nameIn(
-  { read }: { readonly read: (path: string) => unknown },
-  path: string,
-  id: number,
-): string | undefined {
+type Readable = { readonly read: (path: string) => unknown }
+
+function rowsIn({ read }: Readable, path: string): readonly (readonly string[])[] {
   const text = read(path)
-  const rows = typeof text === 'string' ? text.split('\n').map((line) => line.split(':')) : []
-  return rows.find(([, , number]) => number === String(id))?.[0]
+  return typeof text === 'string' ? text.split('\n').map((line) => line.split(':')) : []
+}
+
+/** Whose number this is, by /etc/passwd or /etc/group of the container. */
+export const nameIn = (files: Readable, path: string, id: number): string | undefined =>
+  rowsIn(files, path).find(([, , number]) => number === String(id))?.[0]
+
+/** The numbers of somebody in /etc/passwd, by his name or his number. */
+export function accountNamed(files: Readable, wanted: string) {
+  const [, , uid, gid] = rowsIn(files, '/etc/passwd').find(([name, , id]) => name === wanted || id === wanted) ?? []
+  return uid === undefined ? undefined : { uid: Number(uid), gid: Number(gid), groups: [Number(gid)] }
 }

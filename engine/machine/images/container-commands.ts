@@ -16,18 +16,17 @@ import {
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { part } from '../../std/part.ts'
-import { host } from '../kubelet/late.ts'
 import { BUSYBOX_PATH } from '../runtime/image-files.ts'
-import { KERNEL_VERSION } from '../slice.ts'
-import { nameIn } from './accounts.ts'
 import { tar } from './archive.ts'
 import { bindNslookup } from './bind-nslookup.ts'
 import { curl } from './curl.ts'
 import { dig, getent } from './dig.ts'
 import { wget } from './http-clients.ts'
+import { hostname, id, uname, whoami } from './identity.ts'
 import { listFiles } from './list-files.ts'
 import { memoryLimitOf } from './memory-limit.ts'
 import { hasOldLookup, lookUpName, lookUpNameOfOld, netcat } from './name-lookup.ts'
+import { tellingOfOptions } from './passed-over.ts'
 import type { Program, ProgramHost, ProgramInput } from './program.ts'
 import { mountOptions, toldMounts } from './shell-files.ts'
 
@@ -41,42 +40,6 @@ const saying =
   (run: (host: ProgramHost, command: CommandHost) => Finished): Make =>
   (host) =>
     atOnce((command) => run(host, command))
-
-const hostname = saying((host, { argv, files }) => {
-  const wanted = argv.find((word) => /^-[fiI]$/.test(word))
-  if (!wanted) return { out: `${host.hostname}\n` }
-  const hosts = files.read('/etc/hosts')
-  const lines = typeof hosts === 'string' ? hosts.split('\n') : []
-  const [address, name] = lines.map((line) => line.split(/\s+/)).find((words) => words.includes(host.hostname, 1)) ?? []
-  return { out: `${(wanted === '-f' ? name : address) ?? host.hostname}\n` }
-})
-
-const id = saying(({ user }, { argv, files }) => {
-  if (argv.includes('-u')) return { out: `${user.uid}\n` }
-  if (argv.includes('-g')) return { out: `${user.gid}\n` }
-  const named = (path: string, number: number): string => {
-    const name = nameIn(files, path, number)
-    return name === undefined ? String(number) : `${number}(${name})`
-  }
-  const groups = user.groups.map((group) => named('/etc/group', group)).join(',')
-  return { out: `uid=${named('/etc/passwd', user.uid)} gid=${named('/etc/group', user.gid)} groups=${groups}\n` }
-})
-
-const whoami = saying(({ user }, { files }) => {
-  const name = nameIn(files, '/etc/passwd', user.uid)
-  return name ? { out: `${name}\n` } : { err: `whoami: unknown uid ${user.uid}\n`, code: 1 }
-})
-
-/** A sandbox may have a kernel of its own. */
-function kernelOf({ kernel }: ProgramHost): string {
-  const { turn, pod } = kernel()
-  return pod.pod.spec.runtimeClassName && host().isInGvisor(turn, pod.pod) ? '4.19.0-gvisor' : KERNEL_VERSION
-}
-
-const uname = saying((program, { argv }) => {
-  if (argv.includes('-a')) return { out: `Linux ${program.hostname} ${kernelOf(program)} #1 SMP x86_64 GNU/Linux\n` }
-  return { out: `${argv.includes('-n') ? program.hostname : argv.includes('-r') ? kernelOf(program) : 'Linux'}\n` }
-})
 
 /** Run by itself and not by a shell, `env` sees only what its container was given. */
 const environmentBy =
@@ -100,6 +63,11 @@ function mountedText(host: ProgramHost, argv: readonly string[]): string {
     })
     .join('')
 }
+
+const mount = (host: ProgramHost, { argv }: CommandHost): Finished =>
+  argv.length === 1 || (argv.length === 3 && argv[1] === '-t')
+    ? { out: mountedText(host, argv) }
+    : { err: 'mount: kubefold only tells what is mounted: "mount" or "mount -t TYPE"\n', code: 1 }
 
 const isFound = (text: string | FileFailure): text is string => !isFileFailure(text)
 
@@ -132,13 +100,13 @@ function sysctl(command: CommandHost): Finished {
 }
 
 /** What the kernel is set to for this Pod, as far as the Pod said anything; and, on a machine, what it is to be set to: `-w NAME=VALUE`. */
-function set({ files }: CommandHost, words: readonly string[]): Finished {
+function set({ argv, files }: CommandHost, words: readonly string[]): Finished {
   const told = words.map((word) => {
     const [name = '', value] = word.trim().split(/ *= */)
     if (!isFound(files.read(settingPath(name)))) return { err: `sysctl: error: '${name}' is an unknown key\n` }
     const failed = value === undefined ? undefined : files.write(settingPath(name), `${value}\n`)
     if (failed) return { err: `sysctl: error setting key '${name}': ${failed.failure}\n` }
-    return { out: `${name} = ${String(files.read(settingPath(name))).trimEnd()}\n` }
+    return { out: `${argv.includes('-n') ? '' : `${name} = `}${String(files.read(settingPath(name))).trimEnd()}\n` }
   })
   const [out, err] = [told.map((one) => one.out ?? '').join(''), told.map((one) => one.err ?? '').join('')]
   return { out, err, ...(err && { code: 1 }) }
@@ -154,17 +122,17 @@ const OWN: Readonly<Record<string, Make>> = {
   ls: (host) => atOnce((command) => listFiles(host, command)),
   env: environmentBy('env'),
   printenv: environmentBy('printenv'),
-  hostname,
-  id,
-  whoami,
-  uname,
+  hostname: saying(hostname),
+  id: saying(id),
+  whoami: saying(whoami),
+  uname: saying(uname),
   wget,
   curl,
   nslookup: saying((host, { argv }) => nslookupOf(host)(host, argv)),
   nc: netcat,
   dig: saying(dig),
   getent: saying(getent),
-  mount: saying((host, { argv }) => ({ out: mountedText(host, argv) })),
+  mount: saying(mount),
   sysctl: saying((_host, command) => sysctl(command)),
   tar,
 }
@@ -277,7 +245,7 @@ export function containerCommand(name: string, host: ProgramHost): Command | und
   if (!host.files().lstat(`/bin/${name}`)) return undefined
   if (ON_MACHINES.has(name)) return asCommand(programs().SELDOM[name]!, host)
   const make = Object.hasOwn(OWN, name) ? OWN[name] : undefined
-  return make?.(host) ?? shared(name, host) ?? tools().toolNamed(name, host)
+  return tellingOfOptions(name, make?.(host) ?? shared(name, host) ?? tools().toolNamed(name, host))
 }
 
 export const commandNames = (): readonly string[] =>

@@ -6,9 +6,18 @@
  * Left out: redirects, uploads of files, several addresses, the progress meter; a server that knows no TLS answers https as well.
  */
 import { absolutePath, type Command, type CommandHost, type Finished } from '../../shell/command.ts'
-import { dateText } from '../../shell/commands/time.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { type Asked, asking, type Caller, explained, STATUS_WORDS, type Url, urlOf, waitFor } from './http-clients.ts'
+import {
+  type Asked,
+  asking,
+  type Caller,
+  explained,
+  headLines,
+  type Url,
+  urlOf,
+  waitFor,
+  withHeaders,
+} from './http-clients.ts'
 import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure } from './program.ts'
 import { certificateLines, mistrustOf } from './trust.ts'
 
@@ -109,10 +118,6 @@ function readOptions(argv: readonly string[]): Options {
 function requestOf({ values, headers }: Options, url: Url, certificate: string | undefined): HttpRequest {
   const body = values.get('data') ?? values.get('data-raw') ?? ''
   const usual = values.has('head') ? 'HEAD' : body ? 'POST' : 'GET'
-  const named = headers.map((header) => {
-    const [name = '', ...value] = header.split(':')
-    return [name, value.join(':').trim()] as const
-  })
   const own = [
     ['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`],
     ['User-Agent', values.get('user-agent') ?? 'curl/7.88.1'],
@@ -121,10 +126,7 @@ function requestOf({ values, headers }: Options, url: Url, certificate: string |
   return {
     method: values.get('request') ?? usual,
     path: url.path,
-    headers: [
-      ...own.filter(([name]) => !named.some(([other]) => other.toLowerCase() === name.toLowerCase())),
-      ...named,
-    ],
+    headers: withHeaders(own, headers),
     body,
     remote: '127.0.0.1:50000',
     local: `${url.host}:${url.port}`,
@@ -147,16 +149,6 @@ function ownCertificate({ values }: Options, { files, directory }: CommandHost):
   if (!textAt(key!).includes('PRIVATE KEY'))
     return { err: `curl: (58) unable to set private key file: '${key}' type PEM\n`, code: 58 }
   return certificate
-}
-
-/** The head of an answer, line by line, with the empty one at its end. */
-export function headLines({ code, headers = [], body }: HttpResponse, now: Millis): readonly string[] {
-  const length = headers.some(([name]) => name === 'Content-Length') ? [] : [`Content-Length: ${body.length}`]
-  const lines = headers.map(([name, value]) => `${name}: ${value}`)
-  const isNamed = headers[0]?.[0] === 'Server'
-  const date = `Date: ${dateText(now, '%a, %d %b %Y %T GMT')}`
-  const status = `HTTP/1.1 ${code} ${STATUS_WORDS[code] ?? ''}`
-  return [status, ...lines.slice(0, Number(isNamed)), date, ...lines.slice(Number(isNamed)), ...length, '']
 }
 
 const addressOf = ({ host }: Url, answer: HttpResponse | FetchFailure): string =>

@@ -7,8 +7,9 @@
  * Left out: redirects, uploads of files; a server that knows no TLS answers https as well.
  */
 import { absolutePath, type Command, type CommandHost, type CommandOutput, type Finished } from '../../shell/command.ts'
+import { dateText } from '../../shell/commands/time.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { type FetchFailure, type HttpResponse, isFetchFailure, type ProgramHost } from './program.ts'
+import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure, type ProgramHost } from './program.ts'
 
 /** Why nobody could be reached, as programs written in Go say it. */
 export const DIALLED: Readonly<Record<FetchFailure['error'], string>> = {
@@ -44,15 +45,33 @@ export function urlOf(text: string | undefined): Url | undefined {
   }
 }
 
-const requestFor = (url: Url, method: string, agent: string, body: string) => ({
-  method,
-  path: url.path,
-  headers: [['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`] as const, ['User-Agent', agent] as const],
-  body,
-  remote: '127.0.0.1:50000',
-  local: `${url.host}:${url.port}`,
-  isSecure: url.isSecure,
-})
+type Headers = HttpRequest['headers']
+
+/** A client's own headers, and those that it was told to send (`Host: shop.example`) in their place or behind them. */
+export function withHeaders(own: Headers, lines: readonly string[]): Headers {
+  const named = lines.map((line) => {
+    const [name = '', ...value] = line.split(':')
+    return [name, value.join(':').trim()] as const
+  })
+  return [...own.filter(([name]) => !named.some(([other]) => other.toLowerCase() === name.toLowerCase())), ...named]
+}
+
+function wgetRequest(url: Url, argv: readonly string[]): HttpRequest {
+  const body = longValue(argv, 'post-data')
+  const own: Headers = [
+    ['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`],
+    ['User-Agent', optionValue(argv, 'U') ?? longValue(argv, 'user-agent') ?? 'Wget'],
+  ]
+  return {
+    method: body === undefined ? 'GET' : 'POST',
+    path: url.path,
+    headers: withHeaders(own, longValues(argv, 'header')),
+    body: body ?? '',
+    remote: '127.0.0.1:50000',
+    local: `${url.host}:${url.port}`,
+    isSecure: url.isSecure,
+  }
+}
 
 /** The value of an option that is written together or apart: `-O-`, `-O -`, `-qO-`. */
 export function optionValue(argv: readonly string[], letter: string): string | undefined {
@@ -63,18 +82,21 @@ export function optionValue(argv: readonly string[], letter: string): string | u
   return undefined
 }
 
-/** `--timeout 2`, `--timeout=2` */
-function longValue(argv: readonly string[], name: string): string | undefined {
-  const at = argv.findIndex((arg) => arg === `--${name}` || arg.startsWith(`--${name}=`))
-  if (at < 0) return undefined
-  const mark = argv[at]!.indexOf('=')
-  return mark < 0 ? argv[at + 1] : argv[at]!.slice(mark + 1)
-}
+/** `--timeout 2`, `--timeout=2`: one for each time it is given. */
+const longValues = (argv: readonly string[], name: string): readonly string[] =>
+  argv.flatMap((arg, at) => {
+    if (arg === `--${name}`) return argv[at + 1] ?? []
+    return arg.startsWith(`--${name}=`) ? arg.slice(name.length + 3) : []
+  })
+
+const longValue = (argv: readonly string[], name: string): string | undefined => longValues(argv, name)[0]
+
+const LONG_WITH_VALUE = /^--(header|post-data|timeout|tries|user-agent|output-document)$/
 
 const operandsOf = (argv: readonly string[], withValue: string): readonly string[] =>
   argv.slice(1).filter((arg, i, rest) => {
     const before = rest[i - 1] ?? ''
-    const isValue = /^-[a-zA-Z]+$/.test(before) && withValue.includes(before.at(-1)!)
+    const isValue = LONG_WITH_VALUE.test(before) || (/^-[a-zA-Z]+$/.test(before) && withValue.includes(before.at(-1)!))
     return (!arg.startsWith('-') || arg === '-') && !isValue
   })
 
@@ -135,6 +157,16 @@ export const STATUS_WORDS: Readonly<Record<number, string>> = {
   503: 'Service Unavailable',
 }
 
+/** The head of an answer, line by line, with the empty one at its end. */
+export function headLines({ code, headers = [], body }: HttpResponse, now: Millis): readonly string[] {
+  const length = headers.some(([name]) => name === 'Content-Length') ? [] : [`Content-Length: ${body.length}`]
+  const lines = headers.map(([name, value]) => `${name}: ${value}`)
+  const isNamed = headers[0]?.[0] === 'Server'
+  const date = `Date: ${dateText(now, '%a, %d %b %Y %T GMT')}`
+  const status = `HTTP/1.1 ${code} ${STATUS_WORDS[code] ?? ''}`
+  return [status, ...lines.slice(0, Number(isNamed)), date, ...lines.slice(Number(isNamed)), ...length, '']
+}
+
 function wgetFailed({ argv }: CommandHost, { host }: Url, failure: FetchFailure): Asked {
   const [delay, late] = waitFor(failure, optionValue(argv, 'T') ?? longValue(argv, 'timeout'))
   if (late) return { err: 'wget: download timed out\n', code: 1, delay }
@@ -159,7 +191,10 @@ function wgetFinished({ argv, files, directory }: CommandHost, url: Url, answer:
   if (answer.code >= 400)
     return { err: `wget: server returned error: HTTP/1.1 ${answer.code} ${STATUS_WORDS[answer.code] ?? ''}\n`, code: 1 }
   if (argv.includes('--spider')) return { err: 'remote file exists\n' }
-  const target = optionValue(argv, 'O') ?? (url.path.slice(url.path.lastIndexOf('/') + 1) || 'index.html')
+  const target =
+    optionValue(argv, 'O') ??
+    longValue(argv, 'output-document') ??
+    (url.path.slice(url.path.lastIndexOf('/') + 1) || 'index.html')
   const [first, err] = progress(target, answer)
   if (target === '-') return { first, out: answer.body, err }
   const failed = files.write(absolutePath(directory, target), answer.body)
@@ -168,24 +203,36 @@ function wgetFinished({ argv, files, directory }: CommandHost, url: Url, answer:
 
 const UNCHECKED = 'wget: note: TLS certificate validation not implemented\n'
 
-const isQuiet = (argv: readonly string[]): boolean => argv.some((word) => /^-[a-zA-Z]*q/.test(word))
+const isGiven = (argv: readonly string[], letter: string, name: string): boolean =>
+  argv.some((word) => word === `--${name}` || new RegExp(`^-[a-zS]*${letter}`).test(word))
 
 /** Nothing but what was asked for, and what went wrong. */
 const quietly = ({ first: _first, err, ...asked }: Asked): Asked => (asked.code ? { ...asked, err: err ?? '' } : asked)
 
+function connecting(argv: readonly string[], url: Url, answer: HttpResponse | FetchFailure): string {
+  if (isFetchFailure(answer) && answer.error === 'no-such-host') return ''
+  const address = answer.address ?? (url.host === 'localhost' ? '127.0.0.1' : url.host)
+  const note = url.isSecure && !argv.includes('--no-check-certificate') ? UNCHECKED : ''
+  return `Connecting to ${url.host} (${address}:${url.port})\n${note}`
+}
+
+/** What `-S` shows, also to one who wants it quiet. */
+function serverResponse({ argv, now }: CommandHost, answer: HttpResponse | FetchFailure): string {
+  if (isFetchFailure(answer) || !isGiven(argv, 'S', 'server-response')) return ''
+  const lines = headLines(answer, now())
+  return (answer.code >= 400 ? lines.slice(0, 1) : lines).map((line) => `  ${line}\n`).join('')
+}
+
 export const wget = asking((host, command) => {
   const { argv } = command
-  const url = urlOf(operandsOf(argv, 'OTUP')[0])
+  const url = urlOf(operandsOf(argv, 'OTUPt')[0])
   if (!url) return { err: 'wget: missing URL\n', code: 1 }
-  const body = longValue(argv, 'post-data')
-  const method = body === undefined ? 'GET' : 'POST'
-  const answer = host.fetch(url.host, url.port, requestFor(url, method, 'Wget', body ?? ''))
+  const answer = host.fetch(url.host, url.port, wgetRequest(url, argv))
   const finished = isFetchFailure(answer)
     ? wgetFailed(command, url, answer)
     : { ...wgetFinished(command, url, answer), ...(answer.after && { delay: answer.after }) }
-  if (isQuiet(argv)) return quietly(finished)
-  if (isFetchFailure(answer) && answer.error === 'no-such-host') return finished
-  const address = answer.address ?? (url.host === 'localhost' ? '127.0.0.1' : url.host)
-  const note = url.isSecure && !argv.includes('--no-check-certificate') ? UNCHECKED : ''
-  return { ...finished, first: `Connecting to ${url.host} (${address}:${url.port})\n${note}${finished.first ?? ''}` }
+  const isQuiet = isGiven(argv, 'q', 'quiet')
+  const told = isQuiet ? quietly(finished) : finished
+  const first = (isQuiet ? '' : connecting(argv, url, answer)) + serverResponse(command, answer) + (told.first ?? '')
+  return first ? { ...told, first } : told
 })

@@ -142,7 +142,7 @@ const withMatching =
     const flags = argv.filter((word) => word.startsWith('-')).join('')
     const source = argv.slice(1).find((word) => !word.startsWith('-')) ?? ''
     if (!isRegular(source)) return { err: `${argv[0]}: bad regex '${source}'\n`, code: 2 }
-    const pattern = new RegExp(source)
+    const pattern = new RegExp(flags.includes('x') ? `^(?:${source})$` : source)
     const found = processesIn(host).filter(({ name, command }) => pattern.test(flags.includes('f') ? command : name))
     return found.length > 0 ? act(found, host, argv) : { code: 1 }
   }
@@ -154,7 +154,13 @@ export const pkill = withMatching((found, host, argv) => {
   return {}
 })
 
-export const pgrep = withMatching((found) => ({ out: found.map(({ pid }) => `${pid}\n`).join('') }))
+/** `-c` counts them, `-l` tells their names, `-a` all their words. */
+export function pgrep(host: ProgramHost, argv: readonly string[]): Finished {
+  const has = (letter: string) => argv.some((word) => word.startsWith('-') && word.includes(letter))
+  const told = ({ pid, name, command }: Row) => `${pid}${has('a') ? ` ${command}` : has('l') ? ` ${name}` : ''}\n`
+  const found = withMatching((rows) => ({ out: has('c') ? `${rows.length}\n` : rows.map(told).join('') }))(host, argv)
+  return has('c') && found.code === 1 ? { out: '0\n', code: 1 } : found
+}
 
 /** A signal for the first process of a container. The kernel keeps one from ending its own first process. */
 export function signalProcess(host: ProgramHost, pid: number, signal: SignalName): boolean {
