@@ -10,6 +10,7 @@ import { bindNslookup } from '../machine/images/bind-nslookup.ts'
 import { curl } from '../machine/images/curl.ts'
 import { wget } from '../machine/images/http-clients.ts'
 import { netcat } from '../machine/images/name-lookup.ts'
+import { tellingOfOptions } from '../machine/images/passed-over.ts'
 import type { FetchFailure, HttpRequest, HttpResponse } from '../machine/images/program.ts'
 import { pingOutside } from '../machine/images/tools/ping.ts'
 import { KNOWN_AUTHORITY } from '../machine/images/trust.ts'
@@ -88,7 +89,10 @@ export function outsideCommands(desk: Desk): Readonly<Record<string, Command>> {
   }
   return {
     curl: { ...curl(host), about: 'Ask a server: curl http://NODE-ADDRESS:NODE-PORT' },
-    wget: { ...wget(host), about: 'Ask a server and keep its answer: wget -qO- http://NODE-ADDRESS:NODE-PORT' },
+    wget: {
+      ...tellingOfOptions('wget', wget(host)),
+      about: 'Ask a server and keep its answer: wget -qO- http://NODE-ADDRESS:NODE-PORT',
+    },
     nslookup: atOnce(({ argv }) => bindNslookup(names, argv), 'Look up a name, as this computer knows it.'),
     ping: {
       ...(pingOutside((name) => knock(desk.world, name)) as Command),

@@ -3,7 +3,9 @@
  *
  * Left out: processes, disks and packages of this computer.
  */
-import { atOnce, type Command, type CommandHost, handingOver } from '../shell/command.ts'
+
+import { hostname, type Identity, id, type Tell, uname, whoami } from '../machine/images/identity.ts'
+import { atOnce, type Command, handingOver } from '../shell/command.ts'
 import { cfssl, cfssljson } from '../shell/commands/openssl/cfssl.ts'
 import { openssl } from '../shell/commands/openssl/openssl.ts'
 import { sortedEntries } from '../std/sorted.ts'
@@ -31,13 +33,17 @@ function helpText(commands: Readonly<Record<string, Command>>): string {
   return told.map((name) => `${name.padEnd(width)}${commands[name]!.about}\n`).join('')
 }
 
-const uname = ({ argv }: CommandHost): string =>
-  argv.includes('-a') ? `Linux ${HOST} 6.12.0 x86_64 GNU/Linux` : argv.includes('-n') ? HOST : 'Linux'
+const ACCOUNTS: Readonly<Record<string, string>> = {
+  '/etc/hosts': `127.0.1.1 ${HOST}`,
+  '/etc/passwd': `root:x:0:0\n${NAME}:x:1000:1000`,
+  '/etc/group': `root:x:0\n${NAME}:x:1000`,
+}
 
-function identity({ argv }: CommandHost): string {
-  const asked = argv.slice(1).join('')
-  if (!/[ugG]/.test(asked)) return `uid=1000(${NAME}) gid=1000(${NAME}) groups=1000(${NAME})`
-  return asked.includes('n') ? NAME : '1000'
+const IDENTITY: Identity = {
+  hostname: HOST,
+  user: { uid: 1000, gid: 1000, groups: [1000] },
+  kernelVersion: () => '6.12.0',
+  read: (path) => ACCOUNTS[path],
 }
 
 /** `kubectl kustomize` by its own name. */
@@ -49,8 +55,7 @@ const kustomize = handingOver(
   'Print what a kustomization comes to: kustomize build DIR',
 )
 
-const saying = (about: string, say: (host: CommandHost) => string): Command =>
-  atOnce((host) => ({ out: `${say(host)}\n` }), about)
+const saying = (about: string, tell: Tell): Command => atOnce(({ argv }) => tell(IDENTITY, argv), about)
 
 export function ownCommands(
   terminal: Terminal,
@@ -63,10 +68,10 @@ export function ownCommands(
     history: atOnce(() => ({ out: historyOf(terminal) }), 'What was typed so far.'),
     kustomize,
     openssl,
-    hostname: saying('The name of this computer.', () => HOST),
-    id: saying('Who you are here.', identity),
+    hostname: saying('The name of this computer.', hostname),
+    id: saying('Who you are here.', id),
     uname: saying('What system this is.', uname),
-    whoami: saying('Who you are here.', () => NAME),
+    whoami: saying('Who you are here.', whoami),
   }
   return { ...own, help: atOnce(() => ({ out: helpText({ ...others, ...own }) }), 'This list.') }
 }

@@ -16,13 +16,15 @@ import {
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { part } from '../../std/part.ts'
+import { host } from '../kubelet/late.ts'
 import { BUSYBOX_PATH } from '../runtime/image-files.ts'
+import { KERNEL_VERSION } from '../slice.ts'
 import { tar } from './archive.ts'
 import { bindNslookup } from './bind-nslookup.ts'
 import { curl } from './curl.ts'
 import { dig, getent } from './dig.ts'
 import { wget } from './http-clients.ts'
-import { hostname, id, uname, whoami } from './identity.ts'
+import { hostname, id, type Tell, uname, whoami } from './identity.ts'
 import { listFiles } from './list-files.ts'
 import { memoryLimitOf } from './memory-limit.ts'
 import { hasOldLookup, lookUpName, lookUpNameOfOld, netcat } from './name-lookup.ts'
@@ -40,6 +42,18 @@ const saying =
   (run: (host: ProgramHost, command: CommandHost) => Finished): Make =>
   (host) =>
     atOnce((command) => run(host, command))
+
+/** A sandbox may have a kernel of its own. */
+function kernelOf({ kernel }: ProgramHost): string {
+  const { turn, pod } = kernel()
+  return pod.pod.spec.runtimeClassName && host().isInGvisor(turn, pod.pod) ? '4.19.0-gvisor' : KERNEL_VERSION
+}
+
+const ofItself = (tell: Tell): Make =>
+  saying((program, { argv, files }) => {
+    const { hostname: name, user } = program
+    return tell({ hostname: name, user, kernelVersion: () => kernelOf(program), read: files.read }, argv)
+  })
 
 /** Run by itself and not by a shell, `env` sees only what its container was given. */
 const environmentBy =
@@ -122,10 +136,10 @@ const OWN: Readonly<Record<string, Make>> = {
   ls: (host) => atOnce((command) => listFiles(host, command)),
   env: environmentBy('env'),
   printenv: environmentBy('printenv'),
-  hostname: saying(hostname),
-  id: saying(id),
-  whoami: saying(whoami),
-  uname: saying(uname),
+  hostname: ofItself(hostname),
+  id: ofItself(id),
+  whoami: ofItself(whoami),
+  uname: ofItself(uname),
   wget,
   curl,
   nslookup: saying((host, { argv }) => nslookupOf(host)(host, argv)),

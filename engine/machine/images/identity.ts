@@ -4,29 +4,35 @@
  * Upstream: coreutils 9.1, hostname 3.23
  * Left out: setting a name; of other users all but the name and the numbers in /etc/passwd.
  */
-import type { CommandHost, Finished } from '../../shell/command.ts'
+import type { Finished } from '../../shell/command.ts'
 import { type Arguments, type Grammar, readArguments } from '../../shell/commands/arguments.ts'
-import { host } from '../kubelet/late.ts'
-import { KERNEL_VERSION } from '../slice.ts'
 import { accountNamed, nameIn } from './accounts.ts'
-import type { ProgramHost } from './program.ts'
 
-type Tell = (program: ProgramHost, command: CommandHost) => Finished
+/** What a computer or a container knows of itself. */
+export interface Identity {
+  readonly hostname: string
+  readonly user: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] }
+  readonly kernelVersion: () => string
+  /** Of /etc/hosts, /etc/passwd and /etc/group. */
+  readonly read: (path: string) => unknown
+}
+
+export type Tell = (identity: Identity, argv: readonly string[]) => Finished
 
 const reading =
-  (grammar: Grammar, tell: (program: ProgramHost, read: Arguments, command: CommandHost) => Finished): Tell =>
-  (program, command) => {
-    const read = readArguments(command.argv, grammar)
-    return typeof read === 'string' ? { err: `${read}\n`, code: 1 } : tell(program, read, command)
+  (grammar: Grammar, tell: (identity: Identity, read: Arguments) => Finished): Tell =>
+  (identity, argv) => {
+    const read = readArguments(argv, grammar)
+    return typeof read === 'string' ? { err: `${read}\n`, code: 1 } : tell(identity, read)
   }
 
 const line = (text: string | number): Finished => ({ out: `${text}\n` })
 
 const NAMES: Grammar = { flags: 'fdsiI', long: { fqdn: 'f', domain: 'd', short: 's', 'ip-address': 'i' } }
 
-export const hostname = reading(NAMES, ({ hostname: own }, { flags, operands }, { files }) => {
+export const hostname = reading(NAMES, ({ hostname: own, read }, { flags, operands }) => {
   if (operands.length > 0) return { err: 'hostname: kubefold does not model setting the name\n', code: 1 }
-  const hosts = files.read('/etc/hosts')
+  const hosts = read('/etc/hosts')
   const lines = typeof hosts === 'string' ? hosts.split('\n') : []
   const [address = own, whole = own] =
     lines.map((one) => one.split(/\s+/)).find((words) => words.includes(own, 1)) ?? []
@@ -40,31 +46,25 @@ const GROUPS = '/etc/group'
 
 const NUMBERS: Grammar = { flags: 'ugGnr', long: { user: 'u', group: 'g', groups: 'G', name: 'n', real: 'r' } }
 
-export const id = reading(NUMBERS, ({ user: own }, { flags, operands: [other] }, { files }) => {
-  const user = other === undefined ? own : accountNamed(files, other)
+export const id = reading(NUMBERS, (own, { flags, operands: [other] }) => {
+  const user = other === undefined ? own.user : accountNamed(own, other)
   if (!user) return { err: `id: '${other}': no such user\n`, code: 1 }
-  const alone = (path: string, number: number) => (flags.has('n') && nameIn(files, path, number)) || number
+  const alone = (path: string, number: number) => (flags.has('n') && nameIn(own, path, number)) || number
   if (flags.has('u')) return line(alone(USERS, user.uid))
   if (flags.has('g')) return line(alone(GROUPS, user.gid))
   if (flags.has('G')) return line(user.groups.map((group) => alone(GROUPS, group)).join(' '))
   const named = (path: string, number: number): string => {
-    const name = nameIn(files, path, number)
+    const name = nameIn(own, path, number)
     return name === undefined ? String(number) : `${number}(${name})`
   }
   const groups = user.groups.map((group) => named(GROUPS, group)).join(',')
   return line(`uid=${named(USERS, user.uid)} gid=${named(GROUPS, user.gid)} groups=${groups}`)
 })
 
-export const whoami = reading({}, ({ user }, _read, { files }) => {
-  const name = nameIn(files, USERS, user.uid)
-  return name ? line(name) : { err: `whoami: unknown uid ${user.uid}\n`, code: 1 }
+export const whoami = reading({}, (own) => {
+  const name = nameIn(own, USERS, own.user.uid)
+  return name ? line(name) : { err: `whoami: unknown uid ${own.user.uid}\n`, code: 1 }
 })
-
-/** A sandbox may have a kernel of its own. */
-function kernelOf({ kernel }: ProgramHost): string {
-  const { turn, pod } = kernel()
-  return pod.pod.spec.runtimeClassName && host().isInGvisor(turn, pod.pod) ? '4.19.0-gvisor' : KERNEL_VERSION
-}
 
 const SYSTEM: Grammar = {
   flags: 'asnrvmpio',
@@ -72,9 +72,17 @@ const SYSTEM: Grammar = {
 }
 
 /** In the order in which it tells them; what is unknown only to those who ask for it. */
-export const uname = reading(SYSTEM, (program, { flags }) => {
-  const [n, r] = [program.hostname, kernelOf(program)]
-  const facts = { s: 'Linux', n, r, v: '#1 SMP', m: 'x86_64', p: 'unknown', i: 'unknown', o: 'GNU/Linux' }
+export const uname = reading(SYSTEM, ({ hostname: n, kernelVersion }, { flags }) => {
+  const facts = {
+    s: 'Linux',
+    n,
+    r: kernelVersion(),
+    v: '#1 SMP',
+    m: 'x86_64',
+    p: 'unknown',
+    i: 'unknown',
+    o: 'GNU/Linux',
+  }
   const told = Object.entries(facts).filter(([letter]) => (flags.has('a') ? !'pi'.includes(letter) : flags.has(letter)))
   return line(told.map(([, fact]) => fact).join(' ') || facts.s)
 })

@@ -64,6 +64,31 @@ const VALUES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 }
 
+/** The other flags that have their effect, or would have none here. */
+const SWITCHES: Readonly<Record<string, string>> = {
+  build: 'q quiet no-cache',
+  history: 'no-trunc',
+  images: 'q quiet a all',
+  load: 'q quiet',
+  login: 'u username p password password-stdin',
+  prune: 'f force',
+  pull: 'q quiet',
+  push: 'q quiet tls-verify',
+  rmi: 'f',
+  run: 'rm i t it ti d detach',
+  save: 'q quiet m',
+}
+
+/** Not modelled, but what follows them is no operand. */
+const WITH_VALUE = /^--(platform|label|network|memory|cpus|hostname|cap-add|cap-drop|env-file)$/
+
+function passedOver(verb: string, { flags }: Line): readonly Said[] {
+  const known = [...Object.values(VALUES[verb] ?? {}), ...(SWITCHES[verb]?.split(' ') ?? [])]
+  const others = [...flags.keys()].filter((name) => !known.includes(name))
+  const written = others.map((name) => `${name.length > 1 ? '--' : '-'}${name}`).join(' ')
+  return written ? [{ text: `podman: kubefold does not model ${written}, and goes on without\n`, isError: true }] : []
+}
+
 function lineOf(verb: string, words: readonly string[]): Line {
   const flags = new Map<string, string[]>()
   const operands: string[] = []
@@ -77,7 +102,7 @@ function lineOf(verb: string, words: readonly string[]): Line {
     }
     const [name = '', given] = word.replace(/^--?/, '').split(/=(.*)/s)
     const known = values[name] ?? (word.startsWith('--') ? undefined : values[name.slice(-1)])
-    const value = known ? (given ?? words[++at] ?? '') : 'true'
+    const value = known || WITH_VALUE.test(word) ? (given ?? words[++at] ?? '') : 'true'
     const wanted = known ?? name
     flags.set(wanted, [...(flags.get(wanted) ?? []), value])
   }
@@ -409,7 +434,11 @@ function carryOut(shelf: Shelf, host: CommandHost, given: string): Result {
   const isGrouped = group !== undefined
   const verb = group ? (group[rest[0]!] ?? rest[0]!) : first
   const known = Object.hasOwn(VERBS, verb) && (verb !== 'prune' || isGrouped) ? VERBS[verb] : undefined
-  if (known) return known(lineOf(verb, isGrouped ? rest.slice(1) : rest), shelf, host, given)
+  if (known) {
+    const line = lineOf(verb, isGrouped ? rest.slice(1) : rest)
+    const result = known(line, shelf, host, given)
+    return { ...result, said: [...passedOver(verb, line), ...result.said] }
+  }
   if (verb === '' || verb === 'help' || verb === '--help') return printed(HELP)
   if (verb === 'ps') return printed(NO_CONTAINERS)
   if (verb === '--version' || verb === '-v') return printed('podman version 5.8.2\n')

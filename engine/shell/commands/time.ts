@@ -1,12 +1,12 @@
 /**
  * Commands about time and other commands: sleep, date, seq, yes, watch, xargs, timeout, time says how long, env.
  *
- * Left out: `date` formats beyond the common letters, `sleep` of weeks, `xargs -P`.
+ * Left out: `date` formats beyond the common letters, `sleep` of weeks; commands of `xargs -P` run one after another.
  */
 import { MONTHS } from '../../std/months.ts'
 import { EPOCH, type Millis, parseUnix, timestamp } from '../../std/time.ts'
 import { atOnce, type Command, type CommandHost, type CommandOutput, handingOver } from '../command.ts'
-import { joinLines, readArguments, usage } from './arguments.ts'
+import { type Arguments, joinLines, readArguments, usage } from './arguments.ts'
 
 const UNITS: Readonly<Record<string, Millis>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 
@@ -216,38 +216,61 @@ export const xargs: Command<Feeding> = {
   run: (state, input, host) => {
     const { text, left, code } = state ?? { text: '', left: [], code: 0 }
     if (input.type === 'signal') return [{ text, left, code }, { exit: 130 }]
+    const read = feedingOf(host)
+    if (typeof read === 'string')
+      return [
+        { text, left, code },
+        { stderr: `${read}\n`, exit: 1 },
+      ]
     if (input.type === 'start') return [{ text, left, code }, { reads: true }]
     if (input.type === 'input' && !input.end) return [{ text: text + input.text, left, code }, { reads: true }]
-    const commands = input.type === 'input' ? commandsFor(text + input.text, host) : left
+    const commands = input.type === 'input' ? commandsFor(text + input.text, read) : left
     const worst = input.type === 'ended' && input.code !== 0 ? 123 : code
     const [next, ...rest] = commands
     return [{ text: '', left: rest, code: worst }, next ? { runs: { argv: next } } : { exit: worst }]
   },
 }
 
-function commandsFor(text: string, host: CommandHost): readonly (readonly string[])[] {
-  const args = host.argv.slice(1)
-  let [most, name, skipEmpty] = [Number.POSITIVE_INFINITY, '', false]
-  for (let arg = args[0]; arg?.startsWith('-'); arg = args[0]) {
-    args.shift()
-    if (arg === '-r') skipEmpty = true
-    else if (arg.startsWith('-n')) most = Number(arg.slice(2) || args.shift())
-    else if (arg.startsWith('-I')) name = arg.slice(2) || (args.shift() ?? '')
-    else if (arg.startsWith('-i')) name = arg.slice(2) || '{}'
-  }
-  const command = args.length > 0 ? args : ['echo']
-  if (name !== '')
-    return text
-      .split('\n')
-      .filter(Boolean)
-      .map((line) => command.map((word) => word.replaceAll(name, line.trim())))
-  const words = text.split(/\s+/).filter(Boolean)
-  if (words.length === 0) return skipEmpty ? [] : [command]
-  const count = Number.isFinite(most) ? Math.ceil(words.length / most) : 1
-  return Array.from({ length: count }, (_, at) => [
-    ...command,
-    ...words.slice(at * most || 0, Number.isFinite(most) ? (at + 1) * most : undefined),
-  ])
+/** One after another is one of the orders in which several may run at once, so `-P` changes nothing. */
+const FEEDING = {
+  flags: 'r0i',
+  values: 'nLIdP',
+  long: { 'no-run-if-empty': 'r', null: '0', 'max-args': 'n', delimiter: 'd', 'max-procs': 'P' },
+}
+
+/** `-i{}` is the older way to write `-I {}`. */
+function feedingOf({ argv }: CommandHost): Arguments | string {
+  const read = readArguments(
+    argv.map((word, at) => (at === 1 ? word.replace(/^-i(?=.)/, '-I') : word)),
+    FEEDING,
+    1,
+  )
+  const most = typeof read === 'string' ? undefined : (read.values.L ?? read.values.n)
+  return most === undefined || /^[1-9]\d*$/.test(most) ? read : `xargs: invalid number "${most}"`
+}
+
+/** What makes one argument: a word, a line, or what stands between two delimiters. */
+function itemsIn(text: string, { flags, values }: Arguments, isByLine: boolean): readonly string[] {
+  const delimiter = flags.has('0') ? '\0' : values.d?.replace('\\n', '\n')
+  if (delimiter) return text.split(delimiter).slice(0, text === '' || text.endsWith(delimiter) ? -1 : undefined)
+  return text
+    .split(isByLine ? '\n' : /\s+/)
+    .map((item) => item.trim())
+    .filter(Boolean)
+}
+
+const inGroupsOf = (most: number, items: readonly string[]): readonly (readonly string[])[] =>
+  Array.from({ length: Math.ceil(items.length / most) }, (_, at) => items.slice(at * most, (at + 1) * most))
+
+function commandsFor(text: string, read: Arguments): readonly (readonly string[])[] {
+  const { flags, values, operands } = read
+  const command = operands.length > 0 ? operands : ['echo']
+  const name = values.I ?? (flags.has('i') ? '{}' : undefined)
+  const items = itemsIn(text, read, name !== undefined || values.L !== undefined)
+  if (name !== undefined) return items.map((item) => command.map((word) => word.replaceAll(name, () => item)))
+  if (items.length === 0) return flags.has('r') ? [] : [command]
+  const groups = inGroupsOf(Number(values.L ?? values.n ?? items.length), items)
+  return groups.map((group) => [...command, ...(values.L ? group.flatMap((line) => line.split(/\s+/)) : group)])
 }
 
 export const timed: Command<Millis> = {

@@ -40,16 +40,13 @@ function annotationsFor(old: Endpoints | undefined, time: string | undefined, is
 
 type Metadata = Partial<KubeObject['metadata']>
 
-/** What was there stays but for labels and annotations, which are the controller's. The latter stand at the end. */
+/** What was there stays but for labels and annotations, which are the controller's. */
 function metadataFor(service: Service, old: Endpoints | undefined, annotations: Metadata['annotations']): Metadata {
   const { name, namespace = '' } = service.metadata
-  if (annotations && old?.metadata.annotations) return { ...old.metadata, labels: labelsFor(service), annotations }
-  const before = (old?.metadata ?? { name, namespace }) as Readonly<Record<string, unknown>>
-  const metadata: Record<string, unknown> = {}
-  for (const field in before) if (field !== 'annotations') metadata[field] = before[field]
-  metadata.labels = labelsFor(service)
-  if (annotations) metadata.annotations = annotations
-  return metadata
+  const before: Metadata = old?.metadata ?? { name, namespace }
+  if (annotations) return { ...before, labels: labelsFor(service), annotations }
+  const { annotations: _, ...others } = before
+  return { ...others, labels: labelsFor(service) }
 }
 
 /** `all` are the subsets before they were cut to what one object may hold. */
