@@ -27,7 +27,7 @@ type Look = (slot: number) => unknown
 
 export const UNKNOWN = -2
 
-/** The slots of the feasible nodes, in the order in which they were found. Like the lists below it is used again and again. */
+/** The slots of the feasible nodes, in the order in which they were found. The same list serves every Pod. */
 let feasible = new Int32Array(0)
 
 /** Counts nobody on any node. */

@@ -359,14 +359,14 @@ export function lastKey<V, K extends string | number>(map: Sorted<V, K>): K | un
 /** The range of string keys that begin with `prefix`: pass to the functions above as `from`, `to`. */
 export const prefixEnd = (prefix: string): string => `${prefix}\uffff`
 
-/** The same with all entries side by side, however many they are: for a map whose keys never change. */
-export function inOneLeaf<V>(entries: Iterable<readonly [string, V]>): Sorted<V> {
-  const map = sortedFrom(entries)
-  return leaf(sortedKeys(map), sortedValues(map))
-}
-
 export const sortedFrom = <V, K extends string | number>(entries: Iterable<readonly [K, V]>): Sorted<V, K> => {
   let map = emptySorted<V, K>()
   for (const [key, value] of entries) map = setSorted(map, key, value)
   return map
+}
+
+/** The same with all entries side by side, however many they are: for a map whose keys never change. */
+export function inOneLeaf<V>(entries: Iterable<readonly [string, V]>): Sorted<V> {
+  const map = sortedFrom(entries)
+  return leaf(sortedKeys(map), sortedValues(map))
 }
