@@ -340,7 +340,9 @@ class Names {
     return text
       .replaceAll(PATH, '<path>')
       .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g, (stamp) => this.#when(stamp, start))
-      .replace(/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, (uid) => this.#name('uid', uid))
+      .replace(/(?:\b|(?<=pod))[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, (uid) =>
+        this.#name('uid', uid),
+      )
       .replace(/sha256:[0-9a-f]{64}/g, 'sha256:<digest>')
       .replace(/kube-api-access-[a-z0-9]{5}\b/g, 'kube-api-access-<5>')
       .replace(/\b[0-9a-f]{64}\b/g, (id) => this.#name('id', id))
