@@ -6,7 +6,6 @@
  * Left out: each of those programs' own name in Events; that kubelets, and not the driver, say which volumes are in use and that a file
  * system has grown; finalizers by which the attacher holds volumes.
  */
-
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../api/object.ts'
 import type {
   CSINode,

@@ -8,8 +8,8 @@ import { recordIn } from '../kubelet/resting-pod.ts'
 import { subnetEnv } from '../network/flannel.ts'
 import { ADDRESSES } from '../network/ip-command.ts'
 import { type Files, type Mount, noFiles, withText } from '../runtime/file-tree.ts'
+import { sandboxId } from '../runtime/sandbox-id.ts'
 import type { Turn } from '../turn.ts'
-import { sandboxId } from './runtimes.ts'
 
 /** Nobody sees these as mounts of their own. */
 const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })

@@ -6,7 +6,7 @@
  * Left out: options of a runtime, and that the Node tells of it in status.runtimeHandlers; of gVisor, all but the name and the messages of its kernel.
  */
 import type { Pod, RuntimeClass } from '../../api/types.generated.ts'
-import { hexId } from '../../std/hex-id.ts'
+import { sandboxId } from '../runtime/sandbox-id.ts'
 import type { Machine } from '../slice.ts'
 import type { Turn } from '../turn.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
@@ -44,9 +44,6 @@ const handlerOf = ({ at }: Turn, { spec }: Pod): string =>
 
 const typeFor = (turn: Turn, pod: Pod): string | undefined =>
   turn.machine.services?.containerd.runtimes?.[handlerOf(turn, pod)]
-
-export const sandboxId = ({ at }: Turn, pod: Pod, attempt: number): string =>
-  hexId(at.draw, 'sandbox', pod.metadata.uid, attempt)
 
 /** Why there is no sandbox for a Pod with a runtime class, in the words of containerd. */
 export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | undefined {

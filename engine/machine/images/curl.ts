@@ -9,14 +9,15 @@ import { absolutePath, type Command, type CommandHost, type Finished } from '../
 import { type Millis, seconds } from '../../std/time.ts'
 import {
   type Asked,
+  addressOf,
   asking,
   type Caller,
   explained,
   headLines,
+  requestTo,
   type Url,
   urlOf,
   waitFor,
-  withHeaders,
 } from './http-clients.ts'
 import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure } from './program.ts'
 import { certificateLines, mistrustOf } from './trust.ts'
@@ -119,20 +120,11 @@ function requestOf({ values, headers }: Options, url: Url, certificate: string |
   const body = values.get('data') ?? values.get('data-raw') ?? ''
   const usual = values.has('head') ? 'HEAD' : body ? 'POST' : 'GET'
   const own = [
-    ['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`],
     ['User-Agent', values.get('user-agent') ?? 'curl/7.88.1'],
     ['Accept', '*/*'],
   ] as const
-  return {
-    method: values.get('request') ?? usual,
-    path: url.path,
-    headers: withHeaders(own, headers),
-    body,
-    remote: '127.0.0.1:50000',
-    local: `${url.host}:${url.port}`,
-    isSecure: url.isSecure,
-    ...(certificate && { certificate }),
-  }
+  const request = requestTo(url, { method: values.get('request') ?? usual, body, headers: own, lines: headers })
+  return certificate ? { ...request, certificate } : request
 }
 
 /** What it shows of itself, for which it must have the key, too; it may lie in the same file. */
@@ -150,9 +142,6 @@ function ownCertificate({ values }: Options, { files, directory }: CommandHost):
     return { err: `curl: (58) unable to set private key file: '${key}' type PEM\n`, code: 58 }
   return certificate
 }
-
-const addressOf = ({ host }: Url, answer: HttpResponse | FetchFailure): string =>
-  answer.address ?? (host === 'localhost' ? '127.0.0.1' : host)
 
 /** What -v tells on standard error. */
 function conversation(

@@ -48,7 +48,7 @@ export function urlOf(text: string | undefined): Url | undefined {
 type Headers = HttpRequest['headers']
 
 /** A client's own headers, and those that it was told to send (`Host: shop.example`) in their place or behind them. */
-export function withHeaders(own: Headers, lines: readonly string[]): Headers {
+function withHeaders(own: Headers, lines: readonly string[]): Headers {
   const named = lines.map((line) => {
     const [name = '', ...value] = line.split(':')
     return [name, value.join(':').trim()] as const
@@ -56,21 +56,35 @@ export function withHeaders(own: Headers, lines: readonly string[]): Headers {
   return [...own.filter(([name]) => !named.some(([other]) => other.toLowerCase() === name.toLowerCase())), ...named]
 }
 
+interface Sending extends Pick<HttpRequest, 'method' | 'body'> {
+  /** The client's own, behind `Host`. */
+  readonly headers: Headers
+  /** Headers that it was told to send. */
+  readonly lines: readonly string[]
+}
+
+export const requestTo = (url: Url, { method, body, headers, lines }: Sending): HttpRequest => ({
+  method,
+  path: url.path,
+  headers: withHeaders([['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`], ...headers], lines),
+  body,
+  remote: '127.0.0.1:50000',
+  local: `${url.host}:${url.port}`,
+  isSecure: url.isSecure,
+})
+
+/** Where a request went. */
+export const addressOf = ({ host }: Url, answer: HttpResponse | FetchFailure): string =>
+  answer.address ?? (host === 'localhost' ? '127.0.0.1' : host)
+
 function wgetRequest(url: Url, argv: readonly string[]): HttpRequest {
   const body = longValue(argv, 'post-data')
-  const own: Headers = [
-    ['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`],
-    ['User-Agent', optionValue(argv, 'U') ?? longValue(argv, 'user-agent') ?? 'Wget'],
-  ]
-  return {
+  return requestTo(url, {
     method: body === undefined ? 'GET' : 'POST',
-    path: url.path,
-    headers: withHeaders(own, longValues(argv, 'header')),
     body: body ?? '',
-    remote: '127.0.0.1:50000',
-    local: `${url.host}:${url.port}`,
-    isSecure: url.isSecure,
-  }
+    headers: [['User-Agent', optionValue(argv, 'U') ?? longValue(argv, 'user-agent') ?? 'Wget']],
+    lines: longValues(argv, 'header'),
+  })
 }
 
 /** The value of an option that is written together or apart: `-O-`, `-O -`, `-qO-`. */
@@ -211,9 +225,8 @@ const quietly = ({ first: _first, err, ...asked }: Asked): Asked => (asked.code 
 
 function connecting(argv: readonly string[], url: Url, answer: HttpResponse | FetchFailure): string {
   if (isFetchFailure(answer) && answer.error === 'no-such-host') return ''
-  const address = answer.address ?? (url.host === 'localhost' ? '127.0.0.1' : url.host)
   const note = url.isSecure && !argv.includes('--no-check-certificate') ? UNCHECKED : ''
-  return `Connecting to ${url.host} (${address}:${url.port})\n${note}`
+  return `Connecting to ${url.host} (${addressOf(url, answer)}:${url.port})\n${note}`
 }
 
 /** What `-S` shows, also to one who wants it quiet. */

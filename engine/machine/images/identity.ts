@@ -5,7 +5,7 @@
  * Left out: setting a name; of other users all but the name and the numbers in /etc/passwd.
  */
 import type { Finished } from '../../shell/command.ts'
-import { type Arguments, type Grammar, readArguments } from '../../shell/commands/arguments.ts'
+import { type Arguments, type Grammar, readArguments, usage } from '../../shell/commands/arguments.ts'
 import { accountNamed, nameIn } from './accounts.ts'
 
 /** What a computer or a container knows of itself. */
@@ -23,7 +23,7 @@ const reading =
   (grammar: Grammar, tell: (identity: Identity, read: Arguments) => Finished): Tell =>
   (identity, argv) => {
     const read = readArguments(argv, grammar)
-    return typeof read === 'string' ? { err: `${read}\n`, code: 1 } : tell(identity, read)
+    return typeof read === 'string' ? usage(read, 1) : tell(identity, read)
   }
 
 const line = (text: string | number): Finished => ({ out: `${text}\n` })

@@ -26,6 +26,9 @@ const MODELLED: Readonly<Record<string, RegExp>> = {
 
 const isOption = (name: string, word: string): boolean => /^-./.test(word) || (name === 'dig' && word.startsWith('+'))
 
+export const passedOverText = (program: string, options: readonly string[]): string =>
+  `${program}: kubefold does not model ${options.join(' ')}, and goes on without\n`
+
 /** The same command, which first tells of options that it passes over. */
 export function tellingOfOptions(name: string, command: Command): Command {
   if (!Object.hasOwn(MODELLED, name)) return command
@@ -36,7 +39,7 @@ export function tellingOfOptions(name: string, command: Command): Command {
       const others =
         input.type === 'start' ? host.argv.filter((word) => isOption(name, word) && !MODELLED[name]!.test(word)) : []
       if (others.length === 0) return [next, output]
-      const said = `${name}: kubefold does not model ${others.join(' ')}, and goes on without\n`
+      const said = passedOverText(name, others)
       return [next, { ...output, stderr: said + (output.stderr ?? ''), ...(!output.stderr && { errorsFirst: true }) }]
     },
   }

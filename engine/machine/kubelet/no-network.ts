@@ -1,11 +1,11 @@
 /** What a kubelet says when a sandbox gets no address. Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, and the plugins' own words */
-import { hexId } from '../../std/hex-id.ts'
+import { sandboxId } from '../runtime/sandbox-id.ts'
 import type { Turn } from '../turn.ts'
 import { host } from './late.ts'
 import type { PodRecord } from './pod-record.ts'
 
 export function noNetwork(turn: Turn, { pod }: PodRecord, attempt: number): string {
-  const id = hexId(turn.at.draw, 'sandbox', pod.metadata.uid, attempt)
+  const id = sandboxId(turn, pod, attempt)
   const { podCidr } = turn.machine.network
   const problem = turn.machine.services && host().pluginProblem(turn.machine)
   const cause =

@@ -7,6 +7,7 @@
  */
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
 import type { Millis } from '../../std/time.ts'
+import { passedOverText } from '../images/passed-over.ts'
 import { type RegistryImage, startedWith } from '../runtime/image-content.ts'
 import { isBadReference, parseImage } from '../runtime/image-reference.ts'
 import { archiveOf, FORMATS, imageIn } from './archives.ts'
@@ -85,8 +86,8 @@ const WITH_VALUE = /^--(platform|label|network|memory|cpus|hostname|cap-add|cap-
 function passedOver(verb: string, { flags }: Line): readonly Said[] {
   const known = [...Object.values(VALUES[verb] ?? {}), ...(SWITCHES[verb]?.split(' ') ?? [])]
   const others = [...flags.keys()].filter((name) => !known.includes(name))
-  const written = others.map((name) => `${name.length > 1 ? '--' : '-'}${name}`).join(' ')
-  return written ? [{ text: `podman: kubefold does not model ${written}, and goes on without\n`, isError: true }] : []
+  const written = others.map((name) => `${name.length > 1 ? '--' : '-'}${name}`)
+  return written.length > 0 ? [{ text: passedOverText('podman', written), isError: true }] : []
 }
 
 function lineOf(verb: string, words: readonly string[]): Line {

@@ -2,7 +2,6 @@
  * The cluster in which the lives of pods are played: three machines, the API server, its controllers and the scheduler, with the
  * recorder's images. Every version of a pod and of an Event is kept as it is written.
  */
-
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { KubeletQuestion } from '../../../engine/apiserver/doors/kubelet.ts'
 import { spelledOut } from '../../../engine/apiserver/in-few-words.ts'

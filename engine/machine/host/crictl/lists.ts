@@ -10,9 +10,9 @@ import type { Millis } from '../../../std/time.ts'
 import type { PodRecord } from '../../kubelet/pod-record.ts'
 import { recordsIn } from '../../kubelet/resting-pod.ts'
 import type { ContainerRecord } from '../../runtime/runtime.ts'
+import { sandboxId } from '../../runtime/sandbox-id.ts'
 import type { Turn } from '../../turn.ts'
 import { runtimeLabels } from '../runtime-spec.ts'
-import { sandboxId } from '../runtimes.ts'
 import { type Flags, valueOf } from './line.ts'
 import { type Answer, fail, imageId, type Question, sayLines, sayTable, shown, type Verb } from './question.ts'
 
@@ -74,20 +74,19 @@ function patternProblem(flags: Flags, name: string): string | undefined {
     : undefined
 }
 
-function choiceProblem(flags: Flags, states: string): string | undefined {
+interface States {
+  readonly names: readonly string[]
+  /** As they are named to one who asks for another. */
+  readonly told: string
+}
+
+function choiceProblem(flags: Flags, states: States): string | undefined {
   const label = flags.get('label')?.find((pair) => pair.split('=').length !== 2)
   if (label !== undefined) return `incorrectly specified label: ${label}`
   const last = valueOf(flags, 'last') ?? '0'
   if (!/^-?\d+$/.test(last)) return `invalid value ${goQuote(last)} for flag -last: parse error`
   const state = valueOf(flags, 'state')?.toLowerCase()
-  if (
-    state &&
-    !states
-      .replace('one of ', '')
-      .split(/, | or /)
-      .includes(state)
-  )
-    return `--state should be ${states}`
+  if (state && !states.names.includes(state)) return `--state should be ${states.told}`
   return patternProblem(flags, 'name') ?? patternProblem(flags, 'namespace')
 }
 
@@ -104,8 +103,7 @@ const isIn = (state: string | undefined, entry: Entry): boolean =>
   !state || entry.state.toLowerCase() === state.toLowerCase()
 
 interface Table<T extends Entry> {
-  /** As they are named to one who asks for another. */
-  readonly states: string
+  readonly states: States
   readonly headings: readonly string[]
   readonly row: (entry: T) => readonly string[]
 }
@@ -128,7 +126,7 @@ function listContainers(question: Question): Answer {
     (held) => isIn(state, held) && held.sandbox.startsWith(valueOf(flags, 'pod') ?? ''),
   )
   return list(question, found, {
-    states: 'one of created, running, exited or unknown',
+    states: { names: ['created', 'running', 'exited', 'unknown'], told: 'one of created, running, exited or unknown' },
     headings: ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
     row: (held) => [
       shown(flags, held.id),
@@ -148,7 +146,7 @@ function listSandboxes(question: Question): Answer {
   const { turn, flags } = question
   const all = recordsIn(turn.machine).flatMap((record) => sandboxesOf(turn, record))
   return list(question, all.filter((entry) => isIn(valueOf(flags, 'state'), entry)).sort(byAge), {
-    states: 'ready or notready',
+    states: { names: ['ready', 'notready'], told: 'ready or notready' },
     headings: ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'],
     row: ({ id, createdAt, state, name, namespace, attempt }) => [
       shown(flags, id),

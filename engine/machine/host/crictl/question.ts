@@ -1,5 +1,6 @@
 /** What the commands of crictl have in common: how they are asked, and how they answer. */
 import type { CommandOutput } from '../../../shell/command.ts'
+import { joinLines } from '../../../shell/commands/arguments.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { alignRows } from '../../../std/table.ts'
 import { timestamp } from '../../../std/time.ts'
@@ -23,7 +24,7 @@ export interface Verb {
 
 export const say = (stdout: string): Answer => ({ stdout, exit: 0 })
 
-export const sayLines = (lines: readonly string[]): Answer => say(lines.map((line) => `${line}\n`).join(''))
+export const sayLines = (lines: readonly string[]): Answer => say(joinLines(lines))
 
 export const sayTable = (rows: readonly (readonly string[])[]): Answer =>
   say(alignRows(rows, { minimum: 20, padding: 3 }))

@@ -5,6 +5,7 @@
  * Left out: everything that changes rules, for kube-proxy and Flannel would write theirs again; counting packets; the tables raw and security.
  */
 import type { Finished } from '../../../shell/command.ts'
+import { joinLines } from '../../../shell/commands/arguments.ts'
 import { type Listing, listChain } from '../../network/iptables-list.ts'
 import { chainNames, isHook, printRule } from '../../network/iptables-save.ts'
 import { type Chains, isTable } from '../../network/rule.ts'
@@ -41,7 +42,7 @@ const refuse = (why: string, code = 2): Finished => ({ err: `${VERSION}: ${why}\
 function printRules(chains: Chains, names: readonly string[]): Finished {
   const heads = names.map((chain) => (isHook(chain) ? `-P ${chain} ACCEPT` : `-N ${chain}`))
   const rules = names.flatMap((chain) => (chains[chain] ?? []).map((rule) => printRule(chain, rule)))
-  return { out: `${[...heads, ...rules].join('\n')}\n` }
+  return { out: joinLines([...heads, ...rules]) }
 }
 
 function list(chains: Chains, names: readonly string[], listing: Listing): Finished {
