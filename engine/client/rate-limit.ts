@@ -40,6 +40,10 @@ export const filled = (bucket: Bucket, { perSecond, burst }: RateLimit, now: Mil
 
 export const withoutTokens = (bucket: Bucket, count: number): Bucket => ({ ...bucket, tokens: bucket.tokens - count })
 
-/** How long until a request may be sent. */
-export const waitFor = ({ tokens }: Bucket, { perSecond }: RateLimit): Millis =>
-  tokens >= 1 ? 0 : Math.ceil(((1 - tokens) * 1000) / perSecond)
+/** How many requests go together: those that may be sent now, or else those that will be allowed within a grain of time. */
+export const mostAtOnce = ({ tokens }: Bucket, { perSecond, burst }: RateLimit, grain: Millis): number =>
+  Math.floor(Math.max(1, tokens, Math.min(burst, (perSecond * grain) / 1000)))
+
+/** How long until so many requests may be sent. */
+export const waitFor = ({ tokens }: Bucket, { perSecond }: RateLimit, count: number): Millis =>
+  Math.max(0, Math.ceil(((count - tokens) * 1000) / perSecond))

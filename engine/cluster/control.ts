@@ -8,6 +8,7 @@ import { isFailure, type Status } from '../api/status.ts'
 import { indexRules } from '../apiserver/indexes.ts'
 import type { Response, User } from '../apiserver/request.ts'
 import type { Command, Controller } from '../client/controller.ts'
+import { grainOf } from '../client/grain.ts'
 import {
   addWork,
   beginWork,
@@ -27,7 +28,7 @@ import {
   refusalOf,
   type Step,
 } from '../client/informed.ts'
-import { filled, waitFor, withoutTokens } from '../client/rate-limit.ts'
+import { filled, mostAtOnce, waitFor, withoutTokens } from '../client/rate-limit.ts'
 import { controllers } from '../controllers/index.ts'
 import { schedule } from '../std/agenda.ts'
 import { part } from '../std/part.ts'
@@ -126,9 +127,10 @@ function hasAsks({ commands, next }: Plan): boolean {
 
 /** The next requests travel. Their turn is theirs from now on, so that those who come later wait behind them. */
 function onItsWay(world: World, client: string, informed: Informed, key: Key, plan: Plan): World {
-  const bucket = filled(informed.bucket, world.controllerSettings.rate, world.now)
-  const asks = nextStep(plan, Math.max(1, Math.floor(bucket.tokens)))[0].asks.length
-  const due = world.now + waitFor(bucket, world.controllerSettings.rate) + requestLatency(atOf(world), client)
+  const { rate } = world.controllerSettings
+  const bucket = filled(informed.bucket, rate, world.now)
+  const asks = nextStep(plan, mostAtOnce(bucket, rate, grainOf(world.machines.size)))[0].asks.length
+  const due = world.now + waitFor(bucket, rate, asks) + requestLatency(atOf(world), client)
   const agenda = schedule(world.agenda, due, { type: 'request/arrived', client, key, asks })
   const paid = { ...informed, bucket: withoutTokens(bucket, asks), plans: setSorted(informed.plans, key, plan) }
   return { ...world, agenda, controllers: setSorted(world.controllers, client, paid) }

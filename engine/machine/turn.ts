@@ -5,6 +5,7 @@
 import type { KubeObject } from '../api/object.ts'
 import type { AtClient, Order } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
+import { grainOf } from '../client/grain.ts'
 import type { Answer, Query } from '../dns/message.ts'
 import { deleteSorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
@@ -123,6 +124,9 @@ export function nextRelist(turn: Turn): Millis {
 /** When it last did. */
 export const lastRelist = (turn: Turn): Millis => nextRelist(turn) - RELIST_PERIOD
 
-/** A duration around `middle`: it takes a little longer or shorter each time. */
-export const around = (turn: Turn, middle: Millis, ...purpose: readonly (string | number)[]): Millis =>
-  Math.round(middle * (0.75 + 0.5 * turn.at.draw('latency', ...purpose)))
+/** A duration around `middle`: it takes a little longer or shorter each time, and ends with a grain of time. */
+export function around({ at }: Turn, middle: Millis, ...purpose: readonly (string | number)[]): Millis {
+  const end = at.now + Math.round(middle * (0.75 + 0.5 * at.draw('latency', ...purpose)))
+  const grain = grainOf(at.view.version?.('nodes').size ?? 0)
+  return Math.ceil(end / grain) * grain - at.now
+}

@@ -9,6 +9,7 @@ import type { Key, ResourceName } from '../api/object.ts'
 import { isFailure } from '../api/status.ts'
 import type { AtClient, ClientFact, Component } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
+import { grainOf } from '../client/grain.ts'
 import { getSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import { bindingFailed, runCycle } from './cycle.ts'
@@ -103,6 +104,12 @@ const answer: Handle<Arrived> = (slice, fact, { view }) => {
 
 const untilNext = (clock: Millis, now: Millis): Millis => clock - (now % clock)
 
+/** After as many turns as there is room for in a grain of time, it rests for all of them. */
+function rest({ queue: { lines }, snapshot }: Scheduler): Millis {
+  const turns = grainOf(snapshot.facts.size) / CYCLE
+  return (lines.active.size + lines.backoff.size) % turns === 0 ? turns * CYCLE : 0
+}
+
 /** Nobody ticks: a clock runs only while somebody waits for it. One that has just struck is set again, or stops. */
 export function withAlarms(step: Step, just: string, now: Millis): Step {
   const slice = step[0]
@@ -114,7 +121,7 @@ export function withAlarms(step: Step, just: string, now: Millis): Step {
   }
   const { active, backoff, errors, unschedulable } = slice.queue.lines
   const coming = {
-    'cycle/due': runs('cycle/due', active.size + backoff.size > 0, just === 'cycle/due' ? CYCLE : 0),
+    'cycle/due': runs('cycle/due', active.size + backoff.size > 0, just === 'cycle/due' ? rest(slice) : 0),
     'backoff/flushed': runs('backoff/flushed', backoff.size + errors.size > 0, untilNext(BACKOFF_CLOCK, now)),
     'unschedulable/flushed': runs('unschedulable/flushed', unschedulable.size > 0, untilNext(WAITING_CLOCK, now)),
   }
