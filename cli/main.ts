@@ -2,7 +2,7 @@
  * The `kubefold` command: a cluster to check manifests in, to search for bugs, to point a real kubectl at, or to sit down in front of.
  */
 import { columns, EXIT, helpOf, parseFlags, type Subcommand, UsageProblem } from './command.ts'
-import { expectShortLives } from './short-lives.ts'
+import { tuneV8 } from './tune-v8.ts'
 
 /** Loaded one at a time, because most of the work of starting is loading. */
 const SUBCOMMANDS: Readonly<Record<string, readonly [about: string, load: () => Promise<Subcommand>]>> = {
@@ -62,7 +62,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit(EXIT.good)
 })
 
-expectShortLives()
+tuneV8()
 try {
   process.exitCode = await main(process.argv.slice(2))
 } catch (error) {

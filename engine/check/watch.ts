@@ -35,23 +35,22 @@ const brokenBy = (property: Property, violation: Violation, at: Millis): Broken 
   at,
 })
 
-const nameOf = (change: LoggedChange): string => nameOfObject((change.after ?? change.before)!.kind, change.key)
+const brokenIn = ({ key, before, after }: LoggedChange, property: Property, says: string, { now }: World): Broken =>
+  brokenBy(property, { object: nameOfObject((after ?? before)!.kind, key), says }, now)
 
 const isTouched = ({ goesBy }: Always, before: KubeObject | undefined, after: KubeObject): boolean =>
   !goesBy || !before || goesBy(before) !== goesBy(after)
 
 function lookAtChange(questions: Questions, change: LoggedChange, world: World, fact: Fact, found: Broken[]): void {
   const { before, after } = change
-  const note = (property: Property, says: string) =>
-    found.push(brokenBy(property, { object: nameOf(change), says }, world.now))
   if (after)
     for (const property of questions.always) {
       const says = isTouched(property, before, after) ? property.broken(after, world) : undefined
-      if (says !== undefined) note(property, says)
+      if (says !== undefined) found.push(brokenIn(change, property, says, world))
     }
   for (const property of questions.eachStep) {
     const says = property.broken(change, world, fact)
-    if (says !== undefined) note(property, says)
+    if (says !== undefined) found.push(brokenIn(change, property, says, world))
   }
 }
 

@@ -2,7 +2,7 @@
  * The latest of everything that was written, in order; whole blocks of what is old go at once. Revisions have no gaps: the last entry is the
  * latest revision's, the one before it that of the revision before.
  */
-import { BLOCK, EMPTY_ROW, entriesOf, type Row, rowSize, withLast } from '../std/row.ts'
+import { EMPTY_ROW, entryAt, type Row, rowSize, withLast } from '../std/row.ts'
 
 export type ChangeLog<Change> = Row<Change>
 
@@ -17,11 +17,18 @@ export function withChange<Change>(log: ChangeLog<Change>, change: Change): Chan
   return { blocks: blocks.length > MOST_BLOCKS ? blocks.slice(1) : blocks, latest }
 }
 
-/** So many of the latest entries, at least one, oldest first; undefined when there are not as many. */
-export function latestChanges<Change>(log: ChangeLog<Change>, count: number): readonly Change[] | undefined {
-  if (count > logSize(log)) return undefined
-  const { blocks, latest } = log
-  if (count <= latest.length) return latest.slice(-count)
-  const older = Math.ceil((count - latest.length) / BLOCK)
-  return entriesOf({ blocks: blocks.slice(blocks.length - older), latest }).slice(-count)
+/** Of so many of the latest entries those that are wanted, oldest first; undefined when there are not as many. */
+export function latestChanges<Change, Wanted extends Change>(
+  log: ChangeLog<Change>,
+  count: number,
+  isWanted: (change: Change) => change is Wanted,
+): readonly Wanted[] | undefined {
+  const size = logSize(log)
+  if (count > size) return undefined
+  const wanted: Wanted[] = []
+  for (let index = size - count; index < size; index++) {
+    const change = entryAt(log, index)
+    if (isWanted(change)) wanted.push(change)
+  }
+  return wanted
 }

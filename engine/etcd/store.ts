@@ -364,11 +364,6 @@ export function remove(store: Store, rules: IndexRules, resource: ResourceName, 
   return before ? withRemoval(changed(store, rules, resource, key, undefined), resource, key, before) : store
 }
 
-const NO_CHANGES: readonly Change[] = []
-
-const logSince = (store: Store, revision: number): readonly Change[] | undefined =>
-  revision >= store.revision ? NO_CHANGES : latestChanges(store.history, store.revision - revision)
-
 /** Remembered, so that whoever looks again finds the very same change. */
 const spelledOut = remembered(({ revision, about, before, after: now }: SaidChange): LoggedChange => {
   const { eventAtLength, subjectOf } = readDiary()
@@ -385,15 +380,15 @@ export function changesSince(
   revision: number,
   wanted?: ResourceName,
 ): readonly LoggedChange[] | undefined {
-  const resourceOf = (change: Change) => ('about' in change ? EVENTS : change.resource)
-  return logSince(store, revision)
-    ?.filter((change) => wanted === undefined || resourceOf(change) === wanted)
-    .map((change) => ('about' in change ? spelledOut(change) : change))
+  const isWanted = (change: Change): change is Change =>
+    wanted === undefined || wanted === ('about' in change ? EVENTS : change.resource)
+  const changes = latestChanges(store.history, store.revision - revision, isWanted)
+  return changes?.map((change) => ('about' in change ? spelledOut(change) : change))
 }
 
 /** The same without Events, which are said to people: no part of the cluster watches them. */
 export const newsSince = (store: Store, revision: number): readonly LoggedChange[] | undefined =>
-  logSince(store, revision)?.filter(isNews)
+  latestChanges(store.history, store.revision - revision, isNews)
 
 /** What was there of one resource at an earlier revision; undefined when that is forgotten. For lists: there are no indexes. */
 export function storeAt(store: Store, resource: ResourceName, revision: number): Store | undefined {

@@ -9,7 +9,7 @@ export interface Row<T> {
   readonly latest: readonly T[]
 }
 
-export const BLOCK = 32
+const BLOCK = 32
 
 const NOTHING: readonly never[] = []
 
@@ -21,6 +21,9 @@ export function withLast<T>({ blocks, latest }: Row<T>, entry: T): Row<T> {
 }
 
 export const rowSize = ({ blocks, latest }: Row<unknown>): number => blocks.length * BLOCK + latest.length
+
+export const entryAt = <T>({ blocks, latest }: Row<T>, index: number): T =>
+  (index < blocks.length * BLOCK ? blocks[Math.floor(index / BLOCK)]! : latest)[index % BLOCK]!
 
 export const entriesOf = <T>({ blocks, latest }: Row<T>): readonly T[] =>
   blocks.length === 0 ? latest : (NOTHING as readonly T[]).concat(...blocks, latest)

@@ -5,7 +5,7 @@
  *
  *     node --expose-gc tests/bench/bring-up.ts NODES PODS
  */
-import { expectShortLives } from '../../cli/short-lives.ts'
+import { tuneV8 } from '../../cli/tune-v8.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
@@ -61,7 +61,7 @@ function bringUp(nodeCount: number, podCount: number) {
   return { world, facts, cpuMs: cpuMillis() - started }
 }
 
-expectShortLives()
+tuneV8()
 const [nodeCount = 34, podCount = 1000] = process.argv.slice(2).map(Number)
 const before = heapBytes()
 const { world, facts, cpuMs } = bringUp(nodeCount, podCount)

@@ -6,7 +6,7 @@
  *
  *     node tests/bench/property-runs.ts SECONDS
  */
-import { expectShortLives } from '../../cli/short-lives.ts'
+import { tuneV8 } from '../../cli/tune-v8.ts'
 import { PROPERTIES } from '../../engine/check/cluster-properties.ts'
 import { watchlist } from '../../engine/check/property.ts'
 import { actWatched, beginWatch, runWatched } from '../../engine/check/watch.ts'
@@ -38,7 +38,7 @@ function begin(): World {
   return run(served, served.now + MIDDLE_OF_ROLLOUT)
 }
 
-expectShortLives()
+tuneV8()
 const list = watchlist(PROPERTIES)
 const prepared = begin()
 

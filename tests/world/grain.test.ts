@@ -46,8 +46,8 @@ function rollOut() {
 
 const { made, bound, wrong } = rollOut()
 
-test('time has no grain below a hundred nodes, and none coarser than 50 ms', () => {
-  expect([0, 3, 99, 100, NODES, 2500, 100_000].map(grainOf)).toEqual([1, 1, 1, 2, 10, 50, 50])
+test('time has no grain below a hundred nodes, and none coarser than 100 ms', () => {
+  expect([0, 3, 99, 100, NODES, 2500, 100_000].map(grainOf)).toEqual([1, 1, 1, 2, 10, 50, 100])
 })
 
 test('every property holds', () => {
