@@ -27,28 +27,8 @@ type Look = (slot: number) => unknown
 
 export const UNKNOWN = -2
 
-/** The slots of the feasible nodes, in the order in which they were found. The same list serves every Pod. */
-let feasible = new Int32Array(0)
-
 /** Counts nobody on any node. */
 let nobody = new Int32Array(0)
-
-/** Fills `feasible`. Ends when it meets a feasible node that it no longer needs, as `findFeasible` does. */
-function goRound(points: Int32Array, look: Look, nodes: Int32Array, start: number, enough: number) {
-  const slots = feasible
-  const { length } = nodes
-  let found = 0
-  let evaluated = 0
-  for (; evaluated < length; evaluated++) {
-    const at = start + evaluated
-    const slot = nodes[at < length ? at : at - length]!
-    if (points[slot] === UNKNOWN) look(slot)
-    if (points[slot]! < 0) continue
-    if (found === enough) break
-    slots[found++] = slot
-  }
-  return { found, evaluated }
-}
 
 /**
  * Nodes with equally many Pods of the kind get equally many points for that, so only the best of them can be taken. These are the best, by
@@ -58,46 +38,50 @@ function goRound(points: Int32Array, look: Look, nodes: Int32Array, start: numbe
 interface Tops {
   readonly goodness: number[]
   readonly slots: number[]
+  /** How many nodes were feasible, and how many were looked at. */
+  readonly found: number
+  readonly evaluated: number
 }
 
 const NOBODY = Number.NEGATIVE_INFINITY
 
-function topsOf({ points, said = nobody, worth }: Field, counts: Int32Array, found: number, turnOf: Int32Array): Tops {
-  const perPoint = turnOf.length
-  const among = feasible
+/** Ends when it meets a feasible node that it no longer needs, as `findFeasible` does. */
+function goRound(field: Field, look: Look, { order, tallies }: Cluster, start: number, enough: number): Tops {
+  const { points, said = nobody, worth, byCount } = field
+  const counts = byCount ? tallies(byCount.counted).bySlot : nobody
+  const { length } = order
+  const turnOf = turnsOf(length)
   const goodness = [NOBODY]
   const slots = [0]
-  for (let i = 0; i < found; i++) {
-    const slot = among[i]!
+  let found = 0
+  let evaluated = 0
+  for (let at = start % length; evaluated < length; evaluated++, at = at + 1 < length ? at + 1 : 0) {
+    const slot = order[at]!
+    if (points[slot] === UNKNOWN) look(slot)
+    if (points[slot]! < 0) continue
+    if (found === enough) break
     const count = counts[slot]!
-    const own = (points[slot]! + worth[said[slot]!]!) * perPoint - turnOf[i]!
+    const own = (points[slot]! + worth[said[slot]!]!) * turnOf.length - turnOf[found++]!
     if (count < goodness.length && own <= goodness[count]!) continue
     for (; goodness.length <= count; slots.push(0)) goodness.push(NOBODY)
     goodness[count] = own
     slots[count] = slot
   }
-  return { goodness, slots }
+  return { goodness, slots, found, evaluated }
 }
 
 /** Undefined if no node is feasible. */
-export function pick(
-  field: Field,
-  look: Look,
-  { order, tallies }: Cluster,
-  start: number,
-  enough: number,
-): Picked | undefined {
+export function pick(field: Field, look: Look, cluster: Cluster, start: number, enough: number): Picked | undefined {
   const { byCount, weight, points } = field
-  if (nobody.length < points.length) [nobody, feasible] = [new Int32Array(points.length), new Int32Array(points.length)]
-  const { found, evaluated } = goRound(points, look, order, start % order.length, enough)
+  if (nobody.length < points.length) nobody = new Int32Array(points.length)
+  const { goodness, slots, found, evaluated } = goRound(field, look, cluster, start, enough)
   if (found === 0) return undefined
-  const turnOf = turnsOf(order.length)
-  const { goodness, slots } = topsOf(field, byCount ? tallies(byCount.counted).bySlot : nobody, found, turnOf)
+  const perPoint = turnsOf(cluster.order.length).length
   const fewest = goodness.findIndex((top) => top > NOBODY)
   const pointsOf = byCount?.points(found, fewest, goodness.length - 1)
   let best = fewest
   for (let count = fewest; count < goodness.length; count++) {
-    goodness[count]! += pointsOf ? weight * turnOf.length * pointsOf(count) : 0
+    goodness[count]! += pointsOf ? weight * perPoint * pointsOf(count) : 0
     if (goodness[count]! > goodness[best]!) best = count
   }
   return { slot: slots[best]!, evaluated }
