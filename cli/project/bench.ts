@@ -142,12 +142,15 @@ const figure =
   (figures: Figures): number =>
     figures[name]!
 
-/** Room for a large cluster from the beginning, so that no clean-up comes only because the heap has grown. */
+/**
+ * For both sides. Room for a large cluster from the beginning, so that no clean-up comes only because the heap has grown; and for what is
+ * new so much that the store's history is forgotten before it would be taken for lasting.
+ */
 const LARGE_HEAP = [
   '--expose-gc',
   '--max-old-space-size=12288',
   '--initial-old-space-size=4096',
-  '--max-semi-space-size=64',
+  '--max-semi-space-size=256',
 ]
 
 const bringUp = (nodes: number, pods: number): Side => ({

@@ -100,8 +100,6 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
    * times: the IPAddress objects of a Service.
    */
   readonly companions?: (object: T) => readonly KubeObject[]
-  /** Index entries beyond owner and label: `{ node: ['node-1'] }`. */
-  readonly indexes?: (object: T) => Readonly<Record<string, readonly string[]>>
 }
 
 /** A strategy whose kind is not known to the compiler, as the registry keeps it. */

@@ -1,6 +1,6 @@
 /**
- * Which indexes the store keeps. Owners and labels are indexed for every resource that is looked up by them; a kind adds its own in
- * its strategy (Pods by node, slices by Service).
+ * Which indexes the store keeps. Every resource is found by its owners, and some by more: Pods by labels and by node, slices by
+ * Service.
  */
 import { controllerOf, type KubeObject, type OwnerReference, type ResourceName } from '../api/object.ts'
 import type { PodSpec } from '../api/types.generated.ts'

@@ -13,7 +13,7 @@ import { isNewsToKubelets } from '../machine/kubelet/pod-changes.ts'
 import { isNewsToScheduler, SCHEDULER_WATCHES } from '../scheduler/scheduler.ts'
 import { schedule } from '../std/agenda.ts'
 import { rememberedByText } from '../std/remembered.ts'
-import { getNamed, hasSorted, setSorted } from '../std/sorted.ts'
+import { getNamed, hasSorted, isLeaf, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import { deliveryLatency } from './latency.ts'
 import { atOf, storeOf, type World, withController } from './world.ts'
@@ -33,7 +33,9 @@ interface Audience {
   /** What controllers watch it as. */
   readonly resource: ResourceName
   readonly cohorts: readonly string[]
-  /** Those that may find a key in a change, by what it touched: there are few such numbers, and each is worked out once. */
+  /** What the cluster had that was looked at last; undefined for one with many kinds, where nobody sleeps. */
+  kinds: readonly ResourceName[] | undefined
+  /** Those that may find a key in a change there, by what it touched: there are few such numbers, and each is worked out once. */
   readonly minding: Map<number, readonly Controller[]>
 }
 
@@ -41,14 +43,21 @@ const audienceOf = rememberedByText(
   (resource): Audience => ({
     resource: watchedAs(resource),
     cohorts: COHORTS.filter((cohort) => COHORT_WATCHES[cohort]!.includes(resource)),
+    kinds: undefined,
     minding: new Map(),
   }),
 )
 
-function controllersMinding({ resource, minding }: Audience, aspects: number): readonly Controller[] {
+function controllersMinding(audience: Audience, aspects: number, { collections }: Store): readonly Controller[] {
+  const { resource, minding } = audience
+  const kinds = isLeaf(collections) ? collections.keys : undefined
+  if (audience.kinds !== kinds) minding.clear()
+  audience.kinds = kinds
   const known = minding.get(aspects)
   if (known) return known
-  const found = controllers.filter((controller) => minds(controller, resource, aspects))
+  const found = controllers.filter(
+    (controller) => minds(controller, resource, aspects) && !(kinds && controller.sleepsAmong?.(kinds, resource)),
+  )
   minding.set(aspects, found)
   return found
 }
@@ -107,7 +116,7 @@ function withOwnWrites(
 function tell(world: World, change: LoggedChange, known: Store, writer: string | undefined, view: View): World {
   const audience = audienceOf(change.resource)
   let told = world
-  for (const controller of controllersMinding(audience, aspectsOf(change))) {
+  for (const controller of controllersMinding(audience, aspectsOf(change), storeOf(world))) {
     if (controller.sleepsThrough?.(change, view)) continue
     const informed = getNamed(told.controllers, controller.name)
     if (

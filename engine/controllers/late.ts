@@ -64,6 +64,7 @@ export function late(
     workers,
     ...facts,
     whole: code,
+    sleepsAmong: (kinds, watched) => watched !== resource && !always.includes(watched) && !kinds.includes(resource),
     sleepsThrough,
     watches: Object.fromEntries([resource, ...owned, ...any, ...always].map((watched) => [watched, keysOf(watched)])),
     reconcile: (view, key, memory) => code().reconcile(view, key, memory),

@@ -63,10 +63,6 @@ test('a Pod whose container waits says why, and how often it was started again',
   expect(podRules.row!(waiting, UNIX).slice(0, 4)).toEqual(['p', '0/1', 'CrashLoopBackOff', '4'])
 })
 
-test('a Pod is found by the Node it runs on', () => {
-  expect(podKind.indexes!(pod('p', { spec: { ...spec, nodeName: 'n1' } }))).toEqual({ node: ['n1'] })
-})
-
 test('less than no grace is a second, also for a Pod that is there', () => {
   const pod = { metadata: { name: 'p' }, spec: { containers: [], terminationGracePeriodSeconds: -1 } } as never
   expect(preparePodUpdate(pod, pod, '').spec?.terminationGracePeriodSeconds).toBe(1)

@@ -19,5 +19,4 @@ export const podKind = defineKind<Pod>({
   prepareUpdate: preparePodUpdate,
   bumpsGeneration: specChanged,
   gracePeriodSeconds: podGracePeriod,
-  indexes: ({ spec }) => ({ node: [spec?.nodeName ?? ''] }),
 })

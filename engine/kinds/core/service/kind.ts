@@ -9,7 +9,6 @@ import type { Service } from '../../../api/types.generated.ts'
 import { addressesOf } from './allocate.ts'
 import { defaultService } from './defaults.ts'
 import { beginServiceCreate, prepareServiceUpdate } from './prepare.ts'
-import { nodePortsOf } from './types.ts'
 
 export const serviceKind = defineKind<Service>({
   resource: 'services',
@@ -18,5 +17,4 @@ export const serviceKind = defineKind<Service>({
   prepareUpdate: prepareServiceUpdate,
   createsOnUpdate: true,
   companions: addressesOf,
-  indexes: (service) => ({ nodePort: nodePortsOf(service).map(String) }),
 })

@@ -25,8 +25,4 @@ export const endpointSliceKind = defineKind<EndpointSlice>({
   resource: 'endpointslices.discovery.k8s.io',
   defaults: filling<EndpointSlice>({}, { ports: every(filling({ name: '', protocol: 'TCP' })) }),
   bumpsGeneration,
-  indexes: ({ metadata }) => {
-    const service = metadata.labels?.[SERVICE_NAME]
-    return service ? { service: [`${metadata.namespace}/${service}`] } : {}
-  },
 })
