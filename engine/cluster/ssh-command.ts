@@ -38,11 +38,15 @@ type Turned = readonly [State, CommandOutput]
 /** Options that are followed by a value. */
 const VALUES = /^-[BbcDEeFIiJLlmOopQRSWw]$/
 
+/** Tunnels, and what is only there to keep one open. */
+const TUNNELS = /^-[46AaCqTtXxY]*[DfJLNRWw]/
+
 interface Destination {
   readonly name: string
   readonly user: string
   readonly command: string
   readonly wantsTerminal: boolean
+  readonly wantsTunnel: boolean
 }
 
 function destinationOf(argv: readonly string[]): Destination | undefined {
@@ -58,7 +62,14 @@ function destinationOf(argv: readonly string[]): Destination | undefined {
   if (place === undefined) return undefined
   const name = place.slice(place.indexOf('@') + 1)
   const command = argv.slice(at + 1).join(' ')
-  return { name, user: place.includes('@') ? place.slice(0, place.indexOf('@')) : user, command, wantsTerminal }
+  const wantsTunnel = argv.slice(1, at).some((word) => TUNNELS.test(word))
+  return {
+    name,
+    user: place.includes('@') ? place.slice(0, place.indexOf('@')) : user,
+    command,
+    wantsTerminal,
+    wantsTunnel,
+  }
 }
 
 const USAGE = 'usage: ssh [-t] [-l login_name] destination [command [argument ...]]\n'
@@ -77,6 +88,8 @@ function connect(desk: Desk, host: CommandHost): Turned {
   const { name, user, command, wantsTerminal } = wanted
   const machine = machineNamed(desk.world, name)
   const refuse = (why: string): Turned => [null, { stderr: `${why}\n`, exit: REFUSED }]
+  if (wanted.wantsTunnel)
+    return refuse('ssh: kubefold does not model tunnels; "kubectl port-forward" makes one to a Pod')
   if (machine === undefined) return refuse(`ssh: Could not resolve hostname ${name}: Name or service not known`)
   if (hasSorted(desk.world.faults.down, machine))
     return [{ problem: `ssh: connect to host ${name} port 22: No route to host\n` }, { wakeAt: host.now() + GIVES_UP }]

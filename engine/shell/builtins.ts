@@ -294,8 +294,14 @@ function startWithout(
   startCommand(work, task, args, assignments)
 }
 
+/** No program stands in two places, so `-a` finds no more. */
 const which: Builtin = (work, task, args) => {
-  const found = args.filter((arg) => !arg.startsWith('-')).map((name) => programPath(work, task, name))
+  const unknown = args.find((arg) => arg.startsWith('-') && arg !== '-a')
+  if (unknown) {
+    write(work, task, 2, `Illegal option ${unknown}\n`)
+    return 2
+  }
+  const found = args.filter((arg) => arg !== '-a').map((name) => programPath(work, task, name))
   write(work, task, 1, found.map((path) => (path === undefined ? '' : `${path}\n`)).join(''))
   return found.includes(undefined) ? 1 : 0
 }
@@ -327,10 +333,12 @@ const unalias: Builtin = (work, task, args) => {
   return unset(work, task, args, {})
 }
 
+/** `%1`, or the number of a process. */
+const taskNamed = (work: Work, word: string): number =>
+  word.startsWith('%') ? (jobsOf(work)[Number(word.slice(1)) - 1]?.id ?? -1) : Number(word) - 1000
+
 const wait: Builtin = (work, task, args) => {
-  const wanted = args.map((arg) =>
-    arg.startsWith('%') ? (jobsOf(work)[Number(arg.slice(1)) - 1]?.id ?? -1) : Number(arg) - 1000,
-  )
+  const wanted = args.map((arg) => taskNamed(work, arg))
   const children = args.length > 0 ? wanted : jobsOf(work).map(({ id }) => id)
   task.frames.push({ is: 'wait', children })
   return undefined
@@ -342,28 +350,47 @@ const jobs: Builtin = (work, task) => {
   return 0
 }
 
-const SIGNALS: Readonly<Record<string, string>> = { 1: 'HUP', 2: 'INT', 3: 'QUIT', 9: 'KILL', 15: 'TERM' }
+const SIGNALS: Readonly<Record<string, string>> = {
+  1: 'HUP',
+  2: 'INT',
+  3: 'QUIT',
+  9: 'KILL',
+  10: 'USR1',
+  12: 'USR2',
+  15: 'TERM',
+}
 
 /** `-9`, `-KILL`, `-SIGKILL`, `-s KILL` */
 function signalIn(args: readonly string[]): string {
   const at = args.indexOf('-s')
   const given = at < 0 ? args.find((text) => text.startsWith('-'))?.slice(1) : args[at + 1]
-  const name = (given ?? 'TERM').replace(/^SIG/, '')
+  const name = (given ?? 'TERM').toUpperCase().replace(/^SIG/, '')
   return `SIG${SIGNALS[name] ?? name}`
 }
 
+/** `kill -0` sends nothing: it asks whether the process is there. */
+const PROBE = 'SIG0'
+
+const MODELLED_SIGNALS = /^SIG(0|HUP|INT|QUIT|KILL|TERM|USR[12])$/
+
 const kill: Builtin = (work, task, args) => {
-  let code = 0
   const signal = signalIn(args)
-  for (const arg of args.filter((text, at) => !text.startsWith('-') && args[at - 1] !== '-s')) {
-    const id = arg.startsWith('%') ? (jobsOf(work)[Number(arg.slice(1)) - 1]?.id ?? -1) : Number(arg) - 1000
-    if (work.tasks.has(id) && id !== task.id) work.tasks.delete(id)
-    else if (!work.host.kill?.(Number(arg), signal)) {
-      complain(work, task, `kill: (${arg}) - No such process`)
-      code = 1
-    }
+  const targets = args.filter((text, at) => !text.startsWith('-') && args[at - 1] !== '-s')
+  if (!MODELLED_SIGNALS.test(signal) || targets.length === 0) {
+    complain(work, task, 'kill: kubefold models "kill [-SIGNAL] PID" with 0, HUP, INT, QUIT, KILL, TERM, USR1 and USR2')
+    return 2
   }
-  return code
+  const absent = targets.filter((target) => !isSignalled(work, task, target, signal))
+  for (const target of absent) complain(work, task, `kill: (${target}) - No such process`)
+  return absent.length > 0 ? 1 : 0
+}
+
+/** False when there is no such process. */
+function isSignalled(work: Work, task: Task, target: string, signal: string): boolean {
+  const id = taskNamed(work, target)
+  const job = id === task.id ? undefined : work.tasks.get(id)
+  if (!job) return work.host.kill?.(Number(target), signal) ?? false
+  return signal === PROBE ? isRunning(job) : work.tasks.delete(id)
 }
 
 const trap: Builtin = (_work, task, [script = '', ...signals]) => {

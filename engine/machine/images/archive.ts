@@ -5,7 +5,9 @@
  * Left out: other compression than gzip's, owners and times of members, devices.
  */
 import { absolutePath, afterInput, type Command, type CommandHost, type Finished } from '../../shell/command.ts'
+import { joinLines, readArguments } from '../../shell/commands/arguments.ts'
 import { bytesOf } from '../../shell/commands/hexdump.ts'
+import { matchesPattern } from '../../shell/pattern.ts'
 import { textOfUtf8 } from '../../std/base64.ts'
 import { gunzip, gzip, isGzip } from '../../std/gzip.ts'
 import {
@@ -18,43 +20,87 @@ import {
   type Member,
   membersOf,
 } from '../../std/ustar.ts'
-import { type FileTree, isProblem, parentOf } from '../runtime/file-tree.ts'
+import { type FileProblemFound, type FileTree, isProblem, parentOf } from '../runtime/file-tree.ts'
 import { BUSYBOX_PATH } from '../runtime/image-files.ts'
+import { PROBLEM_WORDS } from '../runtime/tree-files.ts'
 import type { ProgramHost } from './program.ts'
 
 interface Asked {
-  readonly does: 'create' | 'extract' | 'list' | undefined
+  readonly does: 'create' | 'extract' | 'list'
   readonly file: string
   readonly directory: string
   readonly isTelling: boolean
   readonly isZipped: boolean
+  /** What is unpacked is printed. */
+  readonly isPrinted: boolean
   readonly names: readonly string[]
+  readonly excluded: readonly string[]
+  /** So many folders at the beginning of each name are left off. */
+  readonly stripped: number
 }
 
-const DOES: readonly (readonly [string, Asked['does']])[] = [
+const DOES = [
   ['c', 'create'],
   ['x', 'extract'],
   ['t', 'list'],
-]
+] as const
 
-/** `tar xf FILE -C DIR`: the first word is letters, with or without a hyphen. */
-function askedOf({ argv, directory }: CommandHost): Asked {
-  const [first = '', ...rest] = argv.slice(1)
-  const words = first.startsWith('--') ? [...rest] : [`-${first.replace(/^-/, '')}`, ...rest]
-  let [letters, file, into] = ['', '-', directory]
-  const names: string[] = []
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    if (word.startsWith('--')) continue
-    if (!word.startsWith('-') || word === '-') names.push(word)
-    else {
-      letters += word
-      if (word.endsWith('f')) file = words.shift() ?? '-'
-      if (word.endsWith('C')) into = absolutePath(directory, words.shift() ?? '.')
-    }
-  }
-  const does = DOES.find(([letter]) => letters.includes(letter))?.[1]
-  return { does, file, directory: into, isTelling: letters.includes('v'), isZipped: letters.includes('z'), names }
+/** `!` and `/` stand for options without a letter. Times and owners are not kept, so there is nothing to be said of them. */
+const GRAMMAR = {
+  flags: 'cxtvzOmpo',
+  values: 'fC!/',
+  lines: '!',
+  long: {
+    create: 'c',
+    extract: 'x',
+    list: 't',
+    file: 'f',
+    directory: 'C',
+    verbose: 'v',
+    gzip: 'z',
+    'to-stdout': 'O',
+    exclude: '!',
+    'strip-components': '/',
+    'no-same-owner': 'o',
+    'no-same-permissions': 'o',
+  },
 }
+
+const MODELLED = 'tar: kubefold models -c, -x and -t, with -f, -C, -v, -z, -O, --exclude and --strip-components\n'
+
+/** `tar xfz FILE`: a first word without a hyphen is letters, whose values follow in their order. */
+function withHyphens([name = '', first = '', ...rest]: readonly string[]): readonly string[] {
+  if (first.startsWith('-')) return [name, first, ...rest]
+  const options = [...first].flatMap((letter) => [`-${letter}`, ...rest.splice(0, 'fC'.includes(letter) ? 1 : 0)])
+  return [name, ...options, ...rest]
+}
+
+/** Undefined where something else is asked than is modelled. */
+function askedOf({ argv, directory }: CommandHost): Asked | undefined {
+  const read = readArguments(withHyphens(argv), GRAMMAR)
+  if (typeof read === 'string') return undefined
+  const { flags, values, operands } = read
+  const does = DOES.find(([letter]) => flags.has(letter))?.[1]
+  return (
+    does && {
+      does,
+      file: values.f ?? '-',
+      directory: absolutePath(directory, values.C ?? '.'),
+      isTelling: flags.has('v'),
+      isZipped: flags.has('z'),
+      isPrinted: flags.has('O'),
+      names: operands,
+      excluded: values['!']?.split('\n') ?? [],
+      stripped: Number(values['/'] ?? 0),
+    }
+  )
+}
+
+/** A pattern may stand for any folder or file on the way to a member. */
+const isExcluded = ({ excluded }: Asked, name: string): boolean =>
+  excluded.some((pattern) => matchesPattern(`/${name}/`, `*/${pattern}/*`))
+
+const isAtOrBelow = (name: string, wanted: string): boolean => `${name}/`.startsWith(wanted.replace(/\/*$/, '/'))
 
 const FILES = ['0', '\0', '7']
 
@@ -64,37 +110,44 @@ function makeParents(files: FileTree, path: string): void {
   files.makeDirectory(path)
 }
 
+const cannotOpen = (name: string, { problem }: FileProblemFound): string =>
+  `tar: can't open '${name}': ${PROBLEM_WORDS[problem]}\n`
+
 /** What went wrong with one member, if anything did. */
-function extract(files: FileTree, directory: string, { name, mode, kind, bytes }: Member): string {
-  const path = absolutePath(directory, name.replace(/^\/+/, '').replace(/\/$/, ''))
+function extract(files: FileTree, { directory, stripped }: Asked, { name, mode, kind, bytes }: Member): string {
+  const parts = name.split('/').filter(Boolean).slice(stripped)
+  if (parts.length === 0) return ''
+  const path = absolutePath(directory, parts.join('/'))
   if (kind === DIRECTORY) makeParents(files, path)
   if (!FILES.includes(kind)) return ''
   makeParents(files, parentOf(path))
   const found = files.write(path, textOfUtf8(bytesIn(bytes)), mode & 0o777)
-  return found
-    ? `tar: can't open '${name}': ${found.problem === 'EROFS' ? 'Read-only file system' : found.problem}\n`
-    : ''
+  return found ? cannotOpen(name, found) : ''
 }
 
 /** A file, or a folder and all below it. */
-function packed(files: FileTree, path: string, name: string): string {
+function packed(files: FileTree, asked: Asked, path: string, name: string): string {
+  if (isExcluded(asked, name)) return ''
   const node = files.stat(path)
   if (node?.kind !== 'directory') return fileMember(name, node?.mode ?? 0o644, node?.text ?? '')
   const inside = files.list(path)
-  const rest = isProblem(inside) ? [] : inside.map((entry) => packed(files, `${path}/${entry}`, `${name}/${entry}`))
+  const rest = isProblem(inside)
+    ? []
+    : inside.map((entry) => packed(files, asked, `${path}/${entry}`, `${name}/${entry}`))
   return folderMember(name, node.mode) + rest.join('')
 }
 
 const bare = (name: string): string => name.replace(/^\/+/, '') || '.'
 
-function create(files: FileTree, { directory, names }: Asked): Finished {
+function create(files: FileTree, asked: Asked): Finished {
+  const { directory, names } = asked
   const found = names.map((name) => ({ name, path: absolutePath(directory, name) }))
   const missing = found.filter(({ path }) => !files.stat(path))
   const there = found.filter((one) => !missing.includes(one))
   const told = files.lstat(BUSYBOX_PATH) ? "removing leading '/'" : "Removing leading `/'"
   const removed = names.some((name) => name.startsWith('/')) ? `tar: ${told} from member names\n` : ''
   const lost = missing.map(({ name }) => `tar: ${name}: No such file or directory\n`).join('')
-  const out = there.map(({ name, path }) => packed(files, path, bare(name))).join('') + ARCHIVE_END
+  const out = there.map(({ name, path }) => packed(files, asked, path, bare(name))).join('') + ARCHIVE_END
   return { out, err: removed + lost, ...(lost && { code: 1 }) }
 }
 
@@ -108,28 +161,51 @@ function unzipped(archive: string): string {
 
 type Holder = Pick<ProgramHost, 'files'>
 
-function run(host: Holder, command: CommandHost, input: string): Finished {
-  const asked = askedOf(command)
-  const { files } = host
-  if (asked.does === undefined) return { err: 'tar: one of -c, -x and -t must be given\n', code: 1 }
-  if (asked.does === 'create') {
-    const { out = '', ...told } = create(files(), asked)
-    const made = { ...told, out: asked.isZipped ? lettersFor(gzip(bytesIn(out))) : out }
-    if (asked.file === '-') return made
-    files().write(absolutePath(command.directory, asked.file), made.out)
-    return { ...made, out: '' }
-  }
-  const archive = asked.file === '-' ? input : files().read(absolutePath(command.directory, asked.file))
-  if (isProblem(archive)) return { err: `tar: can't open '${asked.file}': No such file or directory\n`, code: 1 }
-  const members = membersOf(unzipped(archive))
-  const listed = members.map(({ name }) => `${name}\n`).join('')
-  if (asked.does === 'list') return { out: listed }
-  const err = members.map((one) => extract(files(), asked.directory, one)).join('')
-  return { ...(asked.isTelling && { out: listed }), err, ...(err.includes("can't open") && { code: 1 }) }
+const listOf = (members: readonly Member[]): string => joinLines(members.map(({ name }) => name))
+
+function pack(files: FileTree, asked: Asked, directory: string): Finished {
+  const { out: archive = '', err = '', ...ended } = create(files, asked)
+  const out = asked.isZipped ? lettersFor(gzip(bytesIn(archive))) : archive
+  const listed = asked.isTelling ? listOf(membersOf(archive)) : ''
+  if (asked.file === '-') return { ...ended, out, err: err + listed }
+  const refused = files.write(absolutePath(directory, asked.file), out)
+  return refused ? { err: cannotOpen(asked.file, refused), code: 1 } : { ...ended, out: listed, err }
 }
+
+function unpack(files: FileTree, asked: Asked, members: readonly Member[]): Finished {
+  if (asked.does === 'list') return { out: listOf(members) }
+  if (asked.isPrinted) return { out: members.map(({ bytes }) => textOfUtf8(bytesIn(bytes))).join('') }
+  const err = members.map((one) => extract(files, asked, one)).join('')
+  return { ...(asked.isTelling && { out: listOf(members) }), err, ...(err && { code: 1 }) }
+}
+
+/** Unpacks the members that are named, or all. */
+function unpackNamed(files: FileTree, asked: Asked, archive: string): Finished {
+  const { names } = asked
+  const all = membersOf(unzipped(archive))
+  const isNamed = ({ name }: Member) => names.length === 0 || names.some((wanted) => isAtOrBelow(name, wanted))
+  const done = unpack(
+    files,
+    asked,
+    all.filter((one) => isNamed(one) && !isExcluded(asked, one.name)),
+  )
+  const absent = names.filter((wanted) => !all.some(({ name }) => isAtOrBelow(name, wanted)))
+  const err = (done.err ?? '') + joinLines(absent.map((name) => `tar: ${name}: not found in archive`))
+  return absent.length > 0 ? { ...done, err, code: 1 } : done
+}
+
+function run(files: FileTree, command: CommandHost, input: string): Finished {
+  const asked = askedOf(command)
+  if (!asked) return { err: MODELLED, code: 1 }
+  if (asked.does === 'create') return pack(files, asked, command.directory)
+  const archive = asked.file === '-' ? input : files.read(absolutePath(command.directory, asked.file))
+  return isProblem(archive) ? { err: cannotOpen(asked.file, archive), code: 1 } : unpackNamed(files, asked, archive)
+}
+
+const readsInput = (asked: Asked | undefined): boolean => asked?.file === '-' && asked.does !== 'create'
 
 export const tar = (host: Holder): Command =>
   afterInput(
-    (command) => ['extract', 'list'].includes(askedOf(command).does ?? '') && askedOf(command).file === '-',
-    (input, command) => run(host, command, input),
+    (command) => readsInput(askedOf(command)),
+    (input, command) => run(host.files(), command, input),
   ) as Command

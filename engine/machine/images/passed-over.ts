@@ -4,13 +4,20 @@
  */
 import type { Command } from '../../shell/command.ts'
 
+const APT = /^(-[yqf]+|--(yes|assume-yes|force-yes|quiet|no-install-recommends|allow-[a-z-]+))$/
+
 /** By program: the options that have their effect, or would have none here. */
 const MODELLED: Readonly<Record<string, RegExp>> = {
+  apk: /^(-[qU]+|--(no-cache|update|update-cache|quiet))$/,
+  apt: APT,
+  'apt-get': APT,
   arp: /^-[an]+$/,
   ctr: /^--?(n|namespace|q|quiet|a|address|timeout|connect-timeout)(=|$)/,
   dig: /^(-[xt4]|\+(short|noall|answer|tcp|search))$/,
+  dd: /^(if|of|bs|count|status)=|^conv=(fsync|fdatasync)$|^[io]flag=(direct|d?sync)$/,
   ip: /^-(4|6|br|o|c)$/,
   lsmod: /^$/,
+  modprobe: /^(-[aq]+|--)$/,
   nc: /^-[zuvn]*(w\d*)?$/,
   nproc: /^--all$/,
   pgrep: /^-[fxlac]+$/,
@@ -18,13 +25,17 @@ const MODELLED: Readonly<Record<string, RegExp>> = {
   pkill: /^-([fx]+|9|15|(SIG)?(KILL|TERM))$/,
   ps: /^-([eAf]+|o)$/,
   route: /^-n$/,
+  swapoff: /^(-a|--all)$/,
   sysctl: /^(-[wnp]|--system)$/,
   systemctl: /^(-n\d*|--lines(=\d+)?|--now|--no-pager|-l|--full)$/,
   uptime: /^$/,
   wget: /^(-[qS]*([OTUt].*)?|--(quiet|spider|no-check-certificate|server-response|(header|post-data|timeout|tries|user-agent|output-document)(=.*)?))$/s,
 }
 
-const isOption = (name: string, word: string): boolean => /^-./.test(word) || (name === 'dig' && word.startsWith('+'))
+/** Most options begin with a hyphen. */
+const OPTION: Readonly<Record<string, RegExp>> = { dd: /=|^-/, dig: /^[-+]./ }
+
+const isOption = (name: string, word: string): boolean => (OPTION[name] ?? /^-./).test(word)
 
 export const passedOverText = (program: string, options: readonly string[]): string =>
   `${program}: kubefold does not model ${options.join(' ')}, and goes on without\n`

@@ -4,7 +4,7 @@ import type { FileFailure, ShellFiles } from '../../shell/command.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { type FileNode, type FileProblem, type FileTree, isProblem, mountFor, put, resolved } from './file-tree.ts'
 
-const WORDS: Readonly<Record<FileProblem, string>> = {
+export const PROBLEM_WORDS: Readonly<Record<FileProblem, string>> = {
   ENOENT: 'No such file or directory',
   ENOTDIR: 'Not a directory',
   EISDIR: 'Is a directory',
@@ -16,7 +16,7 @@ const WORDS: Readonly<Record<FileProblem, string>> = {
 }
 
 const failureOf = (value: unknown): FileFailure | undefined =>
-  isProblem(value) ? { failure: WORDS[value.problem] } : undefined
+  isProblem(value) ? { failure: PROBLEM_WORDS[value.problem] } : undefined
 
 function replaced({ mounts }: FileTree, path: string, node: FileNode) {
   const real = resolved(mounts, path, true)!

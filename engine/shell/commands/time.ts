@@ -311,23 +311,28 @@ export const printenv = atOnce(({ argv, environment }) => {
 
 const ASSIGNMENT = /^(\w+)=(.*)$/s
 
-/** `env -i A=1 -u B COMMAND`: the environment as it is changed, and what is to run in it. */
-function changedEnvironment({ argv, environment }: CommandHost): readonly [Record<string, string>, readonly string[]] {
-  let changed: Record<string, string> = { ...environment }
-  const rest = argv.slice(1)
-  for (let word = rest[0]; word !== undefined && /^-|^\w+=/.test(word); word = rest[0]) {
-    rest.shift()
-    const [, name, value = ''] = ASSIGNMENT.exec(word) ?? []
-    if (name !== undefined) changed[name] = value
-    if (word === '-i' || word === '-') changed = {}
-    if (word === '-u') delete changed[rest.shift() ?? '']
+const ENV = { flags: 'i', values: 'u', lines: 'u', long: { 'ignore-environment': 'i', unset: 'u' } }
+
+/** `env -i -u B A=1 COMMAND`: the environment as it is changed, and what is to run in it. */
+function changedEnvironment(
+  { environment }: CommandHost,
+  { flags, values, operands }: Arguments,
+): readonly [Record<string, string>, readonly string[]] {
+  const rest = operands[0] === '-' ? operands.slice(1) : [...operands]
+  const changed: Record<string, string> = flags.has('i') || operands[0] === '-' ? {} : { ...environment }
+  for (const name of values.u?.split('\n') ?? []) delete changed[name]
+  while (ASSIGNMENT.test(rest[0] ?? '')) {
+    const [, name, value] = ASSIGNMENT.exec(rest.shift()!)!
+    changed[name!] = value!
   }
   return [changed, rest]
 }
 
 /** Alone it prints the environment. */
 export const env = handingOver((host) => {
-  const [environment, argv] = changedEnvironment(host)
+  const read = readArguments(host.argv, ENV, 1)
+  if (typeof read === 'string') return { stderr: `${read}\n`, exit: 125 }
+  const [environment, argv] = changedEnvironment(host, read)
   if (argv.length > 0) return { runs: { argv, environment } }
   return { stdout: joinLines(Object.entries(environment).map(([name, value]) => `${name}=${value}`)), exit: 0 }
 }, 'Print the environment, or run a command in a changed one: env A=1 COMMAND.')

@@ -2,7 +2,7 @@
  * `dd`: copies a file block by block, most often to make a large one out of nothing, and says how far it came.
  *
  * Upstream: busybox 1.36, GNU coreutils 9.1
- * Left out: skip, seek and conversions, which are read and do nothing; how long a real disk takes.
+ * Left out: skip, seek, conversions, standard input and output; how long a real disk takes.
  */
 import { absolutePath, type CommandHost, type Finished } from '../../../shell/command.ts'
 
@@ -55,16 +55,18 @@ const records = (bytes: number, block: number): string => `${Math.floor(bytes / 
 
 export function dd(host: ProgramHost, { argv, directory }: CommandHost): Finished {
   const wanted = Object.fromEntries(argv.slice(1).map((word) => word.split(/=(.*)/s, 2))) as Record<string, string>
+  if (!wanted.if || !wanted.of)
+    return { err: 'dd: kubefold models only copying between files: say if= and of=\n', code: 1 }
   const files = host.files()
   const block = bytesOf(wanted.bs ?? '512')
-  const from = absolutePath(directory, wanted.if ?? '/dev/null')
+  const from = absolutePath(directory, wanted.if)
   const source = sourceOf(files, from)
   if (!source) return { err: `dd: can't open '${wanted.if}': No such file or directory\n`, code: 1 }
   const asked = Math.min(
     source.size,
     wanted.count === undefined ? Number.POSITIVE_INFINITY : Number(wanted.count) * block,
   )
-  const to = absolutePath(directory, wanted.of ?? '/dev/null')
+  const to = absolutePath(directory, wanted.of)
   const room = to === '/dev/null' ? Number.POSITIVE_INFINITY : roomAt(host, to)
   const copied = Math.min(asked, room)
   if (copied === Number.POSITIVE_INFINITY)

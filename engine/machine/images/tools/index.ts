@@ -16,7 +16,7 @@ import { isBusybox, mayUse } from './kernel-view.ts'
 import { arp, ifconfig, netstat, route, ss } from './net-tools.ts'
 import { apk, apt } from './packages.ts'
 import { ping, traceroute } from './ping.ts'
-import { gpg, lsbRelease, lsmod, modprobe } from './preparation.ts'
+import { gpg, lsbRelease, lsmod, modprobe, su, swapon } from './preparation.ts'
 import { free, nproc, pgrep, pidof, pkill, ps, top, uptime } from './processes.ts'
 import { telnet } from './telnet.ts'
 
@@ -112,9 +112,9 @@ const TOOLS: Readonly<Record<string, Make>> = {
   ps: asked(ps),
   route: asked(route),
   ss: asked(ss),
-  su: asked(() => ({})),
+  su: asked(su),
   swapoff: asked(() => ({})),
-  swapon: asked(() => ({})),
+  swapon: asked((_host, argv) => swapon(argv)),
   systemctl: onHost('systemctl'),
   telnet: telnet as Make,
   top: top as Make,

@@ -7,6 +7,7 @@
  */
 import type { CommandHost, Finished } from '../../../shell/command.ts'
 import { KERNEL_VERSION } from '../../slice.ts'
+import type { ProgramHost } from '../program.ts'
 
 const MODULES: readonly (readonly [name: string, bytes: number, usedBy: string])[] = [
   ['vxlan', 155_648, '0'],
@@ -34,6 +35,18 @@ export function modprobe(argv: readonly string[]): Finished {
     code: 1,
   }
 }
+
+/** There is no swap to be shown. */
+export const swapon = ([, ...words]: readonly string[]): Finished =>
+  words.every((word) => /^(-[as]|--(all|show|summary))$/.test(word))
+    ? {}
+    : { err: 'swapon: kubefold does not model swap\n', code: 1 }
+
+/** `sudo su -`: root stays who he is. */
+export const su = ({ user }: ProgramHost, [, ...words]: readonly string[]): Finished =>
+  user.uid === 0 && words.every((word) => /^(-l?|--login|root)$/.test(word))
+    ? {}
+    : { err: 'su: kubefold does not model becoming another user, or running a command as one\n', code: 1 }
 
 /** Guides ask for the name of the release, to write it into the address of a repository. */
 export const lsbRelease = ([, ...flags]: readonly string[]): Finished =>
