@@ -144,8 +144,8 @@ export interface Controller {
   readonly ignoresOwn?: readonly ResourceName[]
   /** Changes for which alone it need not be woken: it takes them in whenever it next looks. */
   readonly canWait?: (change: Change) => boolean
-  /** Whether a whole resource is none of its business in a cluster that has only ever had objects of these. */
-  readonly sleepsAmong?: (kinds: readonly ResourceName[], watched: ResourceName) => boolean
+  /** Whether all changes with these aspects are none of its business in a cluster that has only ever had objects of these kinds. */
+  readonly sleepsAmong?: (kinds: readonly ResourceName[], changed: ResourceName, aspects: number) => boolean
   /** Whether a change is none of its business because it has nothing yet to take care of. */
   readonly sleepsThrough?: (change: Change, view: View) => boolean
   /** Of a resource, the aspects by which it goes (see aspects.ts): where a change touches none of them, it leads to no key. */

@@ -56,7 +56,8 @@ function controllersMinding(audience: Audience, aspects: number, { collections }
   const known = minding.get(aspects)
   if (known) return known
   const found = controllers.filter(
-    (controller) => minds(controller, resource, aspects) && !(kinds && controller.sleepsAmong?.(kinds, resource)),
+    (controller) =>
+      minds(controller, resource, aspects) && !(kinds && controller.sleepsAmong?.(kinds, resource, aspects)),
   )
   minding.set(aspects, found)
   return found

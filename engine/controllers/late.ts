@@ -8,6 +8,7 @@ import {
   type ResourceName,
 } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
+import { ENDING, OWNERS } from '../client/aspects.ts'
 import type { Change, Controller, View } from '../client/controller.ts'
 import { part } from '../std/part.ts'
 
@@ -55,6 +56,9 @@ export function late(
     const owner = owned.includes(changed) ? ownerOf(change) : undefined
     return owner ? owner.kind !== kind : !always.includes(changed) && !hasAny(view, resource)
   }
+  // What names an owner that never was may still bear its finalizer.
+  const sleepsAmong = (kinds: readonly ResourceName[], changed: ResourceName, aspects: number): boolean =>
+    !kinds.includes(resource) && (any.includes(changed) || (owned.includes(changed) && !(aspects & (OWNERS | ENDING))))
   const keysOf =
     (watched: ResourceName) =>
     (change: Change, view: View): readonly Key[] =>
@@ -64,7 +68,7 @@ export function late(
     workers,
     ...facts,
     whole: code,
-    sleepsAmong: (kinds, watched) => watched !== resource && !always.includes(watched) && !kinds.includes(resource),
+    sleepsAmong,
     sleepsThrough,
     watches: Object.fromEntries([resource, ...owned, ...any, ...always].map((watched) => [watched, keysOf(watched)])),
     reconcile: (view, key, memory) => code().reconcile(view, key, memory),
