@@ -2,7 +2,8 @@
  * Runs Pods until enough of them have succeeded, or too many have failed.
  *
  * Upstream: pkg/controller/job/job_controller.go
- * Left out: Jobs that are looked after by somebody else by way of `managedBy` are left alone and not counted; the limit of 500 Pods per look.
+ * Left out: Jobs that are looked after by somebody else by way of `managedBy` are left alone and not counted; the limit of 500 Pods per look;
+ * a Pod that has lost the label with its Job's name keeps its finalizer when the Job is gone.
  */
 import { controllerOf, isDeleting, type Key, keyFor, nameOf, namespaceOf } from '../../../api/object.ts'
 import type { Job, JobStatus, Pod } from '../../../api/types.generated.ts'
