@@ -81,7 +81,8 @@ function answerOf(before: World, after: World): Answer {
 
 const storeFor = (world: World, resource: ResourceName): Store => looking(world.server, resource, atOf(world)).store
 
-function clusterFrom(start: World): Cluster {
+/** A cluster that goes on from a world: one that was kept, or read with `loadWorld`. */
+export function clusterFrom(start: World): Cluster {
   let world = start
   return {
     world: () => world,

@@ -1,6 +1,7 @@
 /** The library as one file, for who imports `kubefold` without a TypeScript loader. */
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import { cluster, saveWorld } from '../../engine/index.ts'
 
 const at = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 
@@ -13,6 +14,7 @@ export async function buildLibrary(): Promise<void> {
     platform: 'neutral',
     mainFields: ['module', 'main'],
     target: 'es2023',
+    define: { USUAL_WORLD: JSON.stringify(saveWorld(cluster().world())) },
     logLevel: 'error',
   })
 }
