@@ -371,12 +371,12 @@ function signalIn(args: readonly string[]): string {
 /** `kill -0` sends nothing: it asks whether the process is there. */
 const PROBE = 'SIG0'
 
-const MODELLED_SIGNALS = /^SIG(0|HUP|INT|QUIT|KILL|TERM|USR[12])$/
+const MODELLED_SIGNALS = [PROBE, ...Object.values(SIGNALS).map((name) => `SIG${name}`)]
 
 const kill: Builtin = (work, task, args) => {
   const signal = signalIn(args)
   const targets = args.filter((text, at) => !text.startsWith('-') && args[at - 1] !== '-s')
-  if (!MODELLED_SIGNALS.test(signal) || targets.length === 0) {
+  if (!MODELLED_SIGNALS.includes(signal) || targets.length === 0) {
     complain(work, task, 'kill: kubefold models "kill [-SIGNAL] PID" with 0, HUP, INT, QUIT, KILL, TERM, USR1 and USR2')
     return 2
   }

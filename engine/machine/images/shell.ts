@@ -155,12 +155,7 @@ const hostOf = (host: ProgramHost): ShellHost => ({
   draw: host.draw,
   command: (name) => containerCommand(name, host),
   commandNames,
-  kill: (pid, signal) =>
-    signal === 'SIG0'
-      ? tools()
-          .processesIn(host)
-          .some((row) => row.pid === pid)
-      : tools().signalProcess(host, pid, signal as SignalName),
+  kill: (pid, signal) => tools().signalProcess(host, pid, signal as SignalName),
   interactive: false,
   columns: 80,
   rows: 24,

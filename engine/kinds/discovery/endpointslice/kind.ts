@@ -9,8 +9,6 @@ import { every, filling } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { EndpointSlice } from '../../../api/types.generated.ts'
 
-export const SERVICE_NAME = 'kubernetes.io/service-name'
-
 /** Everything but its own generation and bookkeeping is what a slice wants to say. */
 function bumpsGeneration(slice: EndpointSlice, old: EndpointSlice): boolean {
   return !(

@@ -162,10 +162,11 @@ export function pgrep(host: ProgramHost, argv: readonly string[]): Finished {
   return has('c') && found.code === 1 ? { out: '0\n', code: 1 } : found
 }
 
-/** A signal for the first process of a container. The kernel keeps one from ending its own first process. */
-export function signalProcess(host: ProgramHost, pid: number, signal: SignalName): boolean {
+/** A signal for the first process of a container. The kernel keeps one from ending its own first process. SIG0 only asks whether it is there. */
+export function signalProcess(host: ProgramHost, pid: number, signal: SignalName | 'SIG0'): boolean {
   const found = processesIn(host).find((row) => row.pid === pid)
   if (!found) return false
+  if (signal === 'SIG0') return true
   const { turn, pod } = host.kernel()
   const isOutside = pod.pod.spec.hostPID === true
   const owner = (isOutside ? recordsIn(turn.machine) : [pod]).find(({ processes }) =>
