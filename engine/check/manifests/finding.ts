@@ -1,10 +1,10 @@
-/** What a check finds: where, how bad, about what, and why. */
+/** A problem that the checker reports: its place, severity, object, cause and fix. */
 
 export type Severity = 'error' | 'warning' | 'note'
 
 export interface Place {
   readonly file: string
-  /** Counted from one. */
+  /** 1-based. */
   readonly line: number
   readonly column: number
 }
@@ -13,12 +13,18 @@ export interface Finding {
   readonly severity: Severity
   /** The name of the lint that found it, if one did. */
   readonly lint?: string
+  /** The kind of problem, if no lint found it: `invalid-manifest`, `not-ready`, `scenario/drain`. */
+  readonly rule?: string
+  /** The checker could not decide. If nothing worse is found, the exit code is 4. */
+  readonly isInconclusive?: true
   readonly place: Place
-  /** `Deployment default/web`; absent for what is no object yet. */
+  /** `Deployment default/web`; absent if the document could not be read as an object. */
   readonly object?: string
   readonly message: string
-  /** What led to it, in the cluster's own words. */
+  /** Details, one line each: Events, container states, a timeline. */
   readonly because?: readonly string[]
+  /** What the user can do about it, as a sentence. */
+  readonly fix?: string
 }
 
 /** `Deployment default/web: is paused [idle-rollout]` */
@@ -27,8 +33,9 @@ export const headline = ({ object, message, lint }: Finding): string =>
 
 export const placeText = ({ file, line, column }: Place): string => `${file}:${line}:${column}`
 
-/** With what led to it below. */
+/** The headline, with the details and the fix indented below it. */
 export function findingText(finding: Finding): string {
-  const { severity, place, because = [] } = finding
-  return [`${placeText(place)}: ${severity}: ${headline(finding)}`, ...because.map((line) => `    ${line}`)].join('\n')
+  const { severity, place, because = [], fix } = finding
+  const details = [...because, ...(fix ? [`Fix: ${fix}`] : [])]
+  return [`${placeText(place)}: ${severity}: ${headline(finding)}`, ...details.map((line) => `    ${line}`)].join('\n')
 }

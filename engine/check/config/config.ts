@@ -1,0 +1,63 @@
+/** The contents of `kubefold.yaml`, with quantities and durations parsed. */
+import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import type { Choice } from '../lints/lints.ts'
+import type { ScenarioName } from '../scenarios/result.ts'
+
+/** One application. Paths are relative to the working directory once the Config has been read. */
+export type SourceConfig = { readonly name?: string; readonly namespace?: string } & (
+  | { readonly path: string }
+  | {
+      readonly chart: string
+      readonly values: readonly string[]
+      /** Arguments of `helm --set`. */
+      readonly set: readonly string[]
+      readonly release?: string
+    }
+)
+
+export interface NodeTaint {
+  readonly key: string
+  readonly value?: string
+  readonly effect: string
+}
+
+export interface NodePool {
+  readonly count: number
+  readonly milliCpu: number
+  readonly memoryBytes: number
+  readonly ephemeralBytes?: number
+  /** The maximum number of Pods on each node. */
+  readonly pods?: number
+  /** The nodes are spread over these zones in turn. */
+  readonly zones: readonly string[]
+  readonly labels: Readonly<Record<string, string>>
+  readonly taints: readonly NodeTaint[]
+  /** Extended resources and huge pages, as quantities: `{'nvidia.com/gpu': '1'}`. */
+  readonly resources: Readonly<Record<string, string>>
+}
+
+export interface Config {
+  /** Undefined if applications are to be discovered. */
+  readonly sources?: readonly SourceConfig[]
+  /** Patterns in .gitignore syntax, relative to `directory`. */
+  readonly exclude: readonly string[]
+  /** The folder that holds the file. */
+  readonly directory: string
+  readonly variables: Readonly<Record<string, string>>
+  /** `cluster.nodes`. Undefined if the nodes are to be inferred. */
+  readonly nodes?: readonly NodePool[]
+  /** `cluster.existing`: files and folders. Undefined if missing objects are to be assumed. */
+  readonly existing?: readonly string[]
+  readonly images: readonly ImageRule[]
+  readonly lints: Choice
+  readonly scenarios: readonly ScenarioName[]
+}
+
+export const DEFAULT_CONFIG: Config = {
+  exclude: [],
+  directory: '.',
+  variables: {},
+  images: [],
+  lints: {},
+  scenarios: [],
+}

@@ -1,0 +1,42 @@
+/** The result of `kubefold check`, from which every output format is written. */
+import type { Millis } from '../std/time.ts'
+import type { Assumption } from './manifests/assumption.ts'
+import type { Finding, Place } from './manifests/finding.ts'
+import type { ScenarioResult } from './scenarios/result.ts'
+import type { Skipped, SourceType } from './sources/application.ts'
+import type { TriedCheck } from './trials/tried.ts'
+
+export interface ObjectResult {
+  /** `Deployment default/web` */
+  readonly object: string
+  readonly place: Place
+  /** `unjudged`: its readiness cannot be known here. `valid`: it was validated and not simulated (`--static`). */
+  readonly verdict: 'ready' | 'not ready' | 'unjudged' | 'valid'
+}
+
+export interface ApplicationResult {
+  readonly name: string
+  readonly type: SourceType
+  readonly path: string
+  readonly nodes: number
+  /** Simulated time until every object was ready; undefined if that never happened or nothing was simulated. */
+  readonly readyAfter: Millis | undefined
+  /** The objects that the API server accepted, and custom resources that were not validated. */
+  readonly objects: readonly ObjectResult[]
+  readonly findings: readonly Finding[]
+  readonly assumptions: readonly Assumption[]
+  readonly scenarios: readonly ScenarioResult[]
+}
+
+export interface Report {
+  /** How many files were read. */
+  readonly files: number
+  readonly seed: number
+  readonly timeout: Millis
+  readonly isStatic: boolean
+  readonly applications: readonly ApplicationResult[]
+  readonly checks: readonly TriedCheck[]
+  /** Findings that belong to no application and no Check. */
+  readonly findings: readonly Finding[]
+  readonly skipped: readonly Skipped[]
+}

@@ -1,0 +1,26 @@
+/** What a built-in scenario found out about each workload. */
+import type { Millis } from '../../std/time.ts'
+
+export const SCENARIO_NAMES = ['drain', 'rollout', 'node-loss', 'zone-loss', 're-apply'] as const
+
+export type ScenarioName = (typeof SCENARIO_NAMES)[number]
+
+export interface WorkloadOutcome {
+  /** `Deployment default/web` */
+  readonly workload: string
+  /** Undefined if the question does not apply to this workload. */
+  readonly staysAvailable: boolean | undefined
+  /** Whether the operation finished; after a failure, whether the workload recovered. */
+  readonly finishes: boolean | undefined
+  /** How long requests failed, in simulated time. */
+  readonly outage: Millis
+  /** The cause in a few words, for the table. */
+  readonly cause?: string
+}
+
+export interface ScenarioResult {
+  readonly scenario: ScenarioName
+  /** Why the scenario did not run. */
+  readonly skipped?: string
+  readonly workloads: readonly WorkloadOutcome[]
+}
