@@ -1,0 +1,169 @@
+/** Validates a value against a zod schema, and explains each issue with its field, cause and fix. */
+import type { z } from 'zod'
+import { editDistance } from '../../kubectl/suggest.ts'
+import type { Finding, Place } from '../manifests/finding.ts'
+import {
+  allowedValues,
+  alternativesOf,
+  annotationOf,
+  flowText,
+  type JsonSchema,
+  jsonSchemaOf,
+  schemasAt,
+} from './json-schema.ts'
+
+type Issue = z.core.$ZodIssue
+type Path = readonly PropertyKey[]
+
+export interface FieldProblem {
+  readonly path: readonly string[]
+  /** Starts with the field: `cluster.nodes[0].cpu: "lots" is not a quantity`. */
+  readonly message: string
+  readonly fix?: string
+}
+
+/** `cluster.nodes[0].labels[kubernetes.io/arch]` */
+const pathText = (path: Path): string =>
+  path
+    .map((key) => (typeof key === 'string' && /^[\w-]+$/.test(key) ? `.${key}` : `[${String(key)}]`))
+    .join('')
+    .replace(/^\./, '')
+
+function problem(path: Path, cause: string, fix: string | undefined, field: Path = path): FieldProblem {
+  const message = field.length > 0 ? `${pathText(field)}: ${cause}` : cause
+  return { path: path.map(String), message, ...(fix && { fix }) }
+}
+
+/** `Did you mean "memory"?`, if one of `names` is close to what was typed. */
+export function didYouMean(typed: string, names: readonly string[]): string | undefined {
+  const distanceTo = (name: string): number => editDistance(typed.toLowerCase(), name.toLowerCase())
+  const nearest = names.toSorted((a, b) => distanceTo(a) - distanceTo(b))[0]
+  const isClose = nearest !== undefined && distanceTo(nearest) <= (typed.length > 3 ? 2 : 1)
+  const isPrefix = (name: string): boolean => typed.length > 2 && (name.startsWith(typed) || typed.startsWith(name))
+  const meant = isClose ? nearest : names.find(isPrefix)
+  return meant && `Did you mean "${meant}"?`
+}
+
+/** Reports a problem from a refinement or a transform. `path` is relative to the value. */
+export function reject(context: z.core.ParsePayload, cause: string, fix?: string, path: Path = []): never {
+  context.issues.push({ code: 'custom', input: context.value, message: cause, params: { fix }, path: [...path] })
+  return undefined as never
+}
+
+const TYPE_NAMES: Readonly<Record<string, string>> = {
+  array: 'a list',
+  integer: 'a whole number',
+  object: 'a mapping',
+}
+
+function formText(form: JsonSchema): readonly string[] {
+  if (form.title && !form.properties) return [`a ${form.title}`]
+  if (form.type === 'boolean') return ['true', 'false']
+  return allowedValues(form)?.map(flowText) ?? [TYPE_NAMES[String(form.type)] ?? `a ${form.type}`]
+}
+
+function expectedText(schemas: readonly JsonSchema[]): string {
+  const forms = [...new Set(schemas.flatMap(alternativesOf).flatMap(formText))]
+  return forms.length > 1 ? `${forms.slice(0, -1).join(', ')} or ${forms.at(-1)}` : (forms[0] ?? 'another value')
+}
+
+function valueText(value: unknown): string {
+  if (value === null) return 'empty'
+  if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'a mapping'
+  return typeof value === 'string' ? JSON.stringify(value) : String(value)
+}
+
+function exampleFix(schemas: readonly JsonSchema[], path: Path): string | undefined {
+  const example = schemas.map((schema) => annotationOf(schema, 'examples')?.[0]).find((one) => one !== undefined)
+  const key = typeof path.at(-1) === 'string' ? `${String(path.at(-1))}: ` : ''
+  return example === undefined ? undefined : `For example, write \`${key}${flowText(example)}\`.`
+}
+
+function mismatch(path: Path, value: unknown, schemas: readonly JsonSchema[]): FieldProblem {
+  const expected = expectedText(schemas)
+  const example = exampleFix(schemas, path)
+  if (value === undefined && path.length > 0) {
+    const cause = `missing required field "${String(path.at(-1))}"`
+    return problem(path, cause, example ?? `Set it to ${expected}.`, path.slice(0, -1))
+  }
+  const names = schemas.flatMap(alternativesOf).flatMap((form) => allowedValues(form) ?? [])
+  const suggestion = typeof value === 'string' ? didYouMean(value, names.map(String)) : undefined
+  const isScalar = typeof value === 'number' || typeof value === 'boolean'
+  const quote = isScalar && expected === 'a string' ? 'Put the value in quotes.' : undefined
+  const fix = suggestion ?? quote ?? example ?? `Change it to ${expected}.`
+  return problem(path, `must be ${expected}, but is ${valueText(value)}`, fix)
+}
+
+const fieldsOf = (schemas: readonly JsonSchema[]): readonly string[] => [
+  ...new Set(schemas.flatMap(alternativesOf).flatMap((form) => Object.keys(form.properties ?? {}))),
+]
+
+function unknownField(path: Path, key: string, root: JsonSchema): FieldProblem {
+  const names = fieldsOf(schemasAt(root, path))
+  const parent = names.find((name) => fieldsOf(schemasAt(root, [...path, name])).includes(key))
+  const otherwise = parent ? `Move it under "${parent}".` : `Remove it. The fields here are ${names.join(', ')}.`
+  return problem([...path, key], `unknown field "${key}"`, didYouMean(key, names) ?? otherwise, path)
+}
+
+function outOfRange(path: Path, value: unknown, origin: string, bound: string): FieldProblem {
+  if (origin !== 'array' && origin !== 'string')
+    return problem(path, `must be ${bound}, but is ${valueText(value)}`, `Use a number that is ${bound}.`)
+  if (bound === 'at least 1') return problem(path, 'must not be empty', 'Give it a value, or remove it.')
+  return problem(path, `must have ${bound} ${origin === 'array' ? 'items' : 'characters'}`, 'Change its length.')
+}
+
+/** Whether a branch of a union refused the value as a whole, so that the user did not mean that branch. */
+const isOtherForm = (issues: readonly Issue[]): boolean =>
+  issues.some((issue) => {
+    if (issue.path.length > 0) return false
+    if (issue.code === 'invalid_union') return issue.errors.every(isOtherForm)
+    return issue.code === 'invalid_type' || issue.code === 'invalid_value'
+  })
+
+const valueAt = (root: unknown, path: Path): unknown =>
+  path.reduce((value, key) => (value as Readonly<Record<PropertyKey, unknown>> | null | undefined)?.[key], root)
+
+function explain(issue: Issue, prefix: Path, input: unknown, root: JsonSchema): readonly FieldProblem[] {
+  const path = [...prefix, ...issue.path]
+  const [value, schemas] = [valueAt(input, path), schemasAt(root, path)]
+  const explainAll = (issues: readonly Issue[]) => issues.flatMap((inner) => explain(inner, path, input, root))
+  switch (issue.code) {
+    case 'unrecognized_keys':
+      return issue.keys.map((key) => unknownField(path, key, root))
+    case 'invalid_union': {
+      const meant = issue.errors.filter((issues) => !isOtherForm(issues)).sort((a, b) => a.length - b.length)[0]
+      return meant ? explainAll(meant) : [mismatch(path, value, schemas)]
+    }
+    case 'invalid_key':
+      return explainAll(issue.issues)
+    case 'invalid_type':
+    case 'invalid_value':
+      return [mismatch(path, value, schemas)]
+    case 'too_small':
+      return [outOfRange(path, value, issue.origin, `${issue.inclusive ? 'at least' : 'more than'} ${issue.minimum}`)]
+    case 'too_big':
+      return [outOfRange(path, value, issue.origin, `${issue.inclusive ? 'at most' : 'less than'} ${issue.maximum}`)]
+    default:
+      return [problem(path, issue.message, (issue.code === 'custom' && issue.params?.fix) || exampleFix(schemas, path))]
+  }
+}
+
+export type Validated<Value> = { readonly value: Value } | { readonly problems: readonly FieldProblem[] }
+
+/** Fixes are drawn from the schema: give fields `examples` with `.meta()`, and use `reject` in refinements. */
+export function validate<Schema extends z.ZodType>(schema: Schema, input: unknown): Validated<z.output<Schema>> {
+  const result = schema.safeParse(input)
+  if (result.success) return { value: result.data }
+  const root = jsonSchemaOf(schema)
+  return { problems: result.error.issues.flatMap((issue) => explain(issue, [], input, root)) }
+}
+
+/** Errors in the order of their lines. `about` holds the `rule` and `object` that they all have. */
+export const problemFindings = (
+  problems: readonly FieldProblem[],
+  placeOf: (path: readonly string[]) => Place,
+  about: Pick<Finding, 'rule' | 'object'>,
+): readonly Finding[] =>
+  problems
+    .map(({ path, ...text }): Finding => ({ severity: 'error', place: placeOf(path), ...about, ...text }))
+    .sort((a, b) => a.place.line - b.place.line || a.place.column - b.place.column)
