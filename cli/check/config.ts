@@ -1,0 +1,47 @@
+/** Finds and loads `kubefold.yaml`. */
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { type Config, DEFAULT_CONFIG } from '../../engine/check/config/config.ts'
+import { findingText } from '../../engine/check/manifests/finding.ts'
+import { UsageProblem } from '../command.ts'
+
+export const CONFIG_FILES = ['kubefold.yaml', 'kubefold.yml'] as const
+
+/** The Config in `path` or in the nearest folder above it. `path` is absolute, and may be a file. */
+function nearestConfig(path: string): string | undefined {
+  const found = CONFIG_FILES.map((name) => join(path, name)).find((file) => existsSync(file))
+  return found ?? (dirname(path) === path ? undefined : nearestConfig(dirname(path)))
+}
+
+/** The Config that applies to the checked paths, relative to the working directory. */
+export function findConfig(paths: readonly string[]): string | undefined {
+  const found = (paths.length > 0 ? paths : ['.']).flatMap((path) => nearestConfig(resolve(path)) ?? [])
+  const files = [...new Set(found)].map((file) => relative('.', file))
+  if (files.length <= 1) return files[0]
+  throw new UsageProblem(
+    `the paths have different Configs (${files.join(', ')}). Check them separately, or choose one with --config.`,
+  )
+}
+
+function readText(file: string): string {
+  try {
+    const bytes = readFileSync(file)
+    return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8')
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    const cause = code === 'ENOENT' ? 'it does not exist' : code === 'EISDIR' ? 'it is a folder' : message
+    throw new UsageProblem(`cannot read the Config "${file}": ${cause}`)
+  }
+}
+
+/** Loads `explicitFile` (`--config`), or else the Config of the paths. Without either, returns `DEFAULT_CONFIG`. */
+export async function loadConfig(paths: readonly string[], explicitFile?: string): Promise<Config> {
+  const file = explicitFile ?? findConfig(paths)
+  if (file === undefined) return DEFAULT_CONFIG
+  const text = readText(file)
+  // zod is slow to load, so only runs that have a Config pay for it.
+  const { readConfig } = await import('../../engine/check/config/read.ts')
+  const result = readConfig(text, file.split(sep).join('/'), { exists: existsSync })
+  if ('config' in result) return result.config
+  throw new UsageProblem([`${file} is not a valid Config`, ...result.findings.map(findingText)].join('\n'))
+}

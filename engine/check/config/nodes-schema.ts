@@ -1,0 +1,110 @@
+/** The schema of `cluster.nodes` in `kubefold.yaml`. */
+import { z } from 'zod'
+import { labelValue, qualifiedName } from '../../api/validate/formats.ts'
+import { didYouMean, reject } from '../schema/problems.ts'
+import { bytes, formatted, looseString, milliCpu, quantity } from '../schema/scalars.ts'
+import type { NodePool, NodeTaint } from './config.ts'
+
+const MAX_NODES = 5000
+const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const
+const NAME_RULE = 'at most 63 letters, digits, "-", "_" and ".", with a letter or digit at each end'
+
+const key = formatted(qualifiedName, 'a key', `Use an optional prefix such as example.com/, then ${NAME_RULE}.`)
+const value = looseString.pipe(formatted(labelValue, 'a label value', `Use ${NAME_RULE}.`))
+
+function parseTaint(text: string, context: z.core.ParsePayload): NodeTaint {
+  const [, name = '', content = '', effect = ''] = /^([^=:]+)(?:=([^=:]*))?:([^=:]+)$/.exec(text) ?? []
+  if (qualifiedName(name).length + labelValue(content).length > 0)
+    return reject(context, `"${text}" is not a taint`, 'Write key=value:Effect or key:Effect, as for kubectl taint.')
+  if (EFFECTS.some((known) => known === effect)) return { key: name, ...(content && { value: content }), effect }
+  const fix = didYouMean(effect, EFFECTS) ?? `Use one of ${EFFECTS.join(', ')}.`
+  return reject(context, `"${effect}" is not a taint effect`, fix)
+}
+
+const taint = z.union([
+  z.string().transform(parseTaint),
+  z
+    .strictObject({
+      key: key.meta({ description: 'The key of the taint.', examples: ['dedicated'] }),
+      value: value.optional().describe('The value of the taint.'),
+      effect: z.enum(EFFECTS).describe('The effect on Pods that do not tolerate the taint.'),
+    })
+    .transform(({ key, value, effect }): NodeTaint => ({ key, ...(value && { value }), effect })),
+])
+
+const OWN_FIELDS = new Map([
+  ['cpu', 'cpu'],
+  ['memory', 'memory'],
+  ['pods', 'pods'],
+  ['ephemeral-storage', 'ephemeralStorage'],
+])
+
+const resourceName = key.check((context) => {
+  const field = OWN_FIELDS.get(context.value)
+  if (field) reject(context, 'is not an extended resource', `Set the field "${field}" of the node pool instead.`)
+})
+
+const nodeCpu = milliCpu.check((context) => {
+  if (context.value === 0) reject(context, 'must be more than 0', 'Write a quantity such as 2 or 500m.')
+})
+
+const nodePool = z
+  .strictObject({
+    count: z.int().min(1).max(MAX_NODES).default(1).describe('The number of nodes in the pool.'),
+    cpu: nodeCpu.prefault(4).describe('The CPU of each node.'),
+    memory: bytes.prefault('16Gi').describe('The memory of each node.'),
+    ephemeralStorage: bytes
+      .optional()
+      .meta({ description: 'The ephemeral storage of each node.', examples: ['100Gi'] }),
+    pods: z.int().min(1).optional().describe('The maximum number of Pods on each node.'),
+    zones: z
+      .array(value)
+      .optional()
+      .meta({ description: 'The nodes are spread over these zones in turn.', examples: [['a', 'b', 'c']] }),
+    labels: z
+      .record(key, value)
+      .optional()
+      .meta({ description: 'The labels of each node.', examples: [{ 'kubernetes.io/arch': 'arm64' }] }),
+    taints: z
+      .array(taint)
+      .optional()
+      .meta({
+        description: 'The taints of each node, as objects or as `key=value:Effect`.',
+        examples: [['dedicated=gpu:NoSchedule']],
+      }),
+    resources: z
+      .record(resourceName, quantity)
+      .optional()
+      .meta({ description: 'Extended resources and huge pages of each node.', examples: [{ 'nvidia.com/gpu': 1 }] }),
+  })
+  .transform(
+    ({
+      count,
+      cpu,
+      memory,
+      ephemeralStorage,
+      pods,
+      zones = [],
+      labels = {},
+      taints = [],
+      resources = {},
+    }): NodePool => ({
+      count,
+      milliCpu: cpu,
+      memoryBytes: memory,
+      ...(ephemeralStorage !== undefined && { ephemeralBytes: ephemeralStorage }),
+      ...(pods !== undefined && { pods }),
+      zones,
+      labels,
+      taints,
+      resources,
+    }),
+  )
+
+export const nodePools = z
+  .array(nodePool)
+  .min(1)
+  .transform((pools, context) => {
+    const total = pools.reduce((sum, { count }) => sum + count, 0)
+    return total <= MAX_NODES ? pools : reject(context, `has ${total} nodes in all`, `Use at most ${MAX_NODES}.`)
+  })

@@ -1,0 +1,117 @@
+/** Reads a Config from the text of `kubefold.yaml` or from a plain object. */
+import type { z } from 'zod'
+import { parseYaml, splitYaml } from '../../std/yaml.ts'
+import type { Finding, Place } from '../manifests/finding.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import { type FieldProblem, problemFindings, validate } from '../schema/problems.ts'
+import type { Config, SourceConfig } from './config.ts'
+import { configSchema } from './schema.ts'
+
+/** A Config as users write it. */
+export type ConfigInput = z.input<typeof configSchema>
+
+export type ReadConfig = { readonly config: Config } | { readonly findings: readonly Finding[] }
+
+export interface ReadConfigOptions {
+  /** If given, a path in the Config that does not exist is an error. */
+  readonly exists?: (path: string) => boolean
+}
+
+type Fields = z.output<typeof configSchema>
+
+const RULE = 'invalid-config'
+
+function resolvePath(directory: string, path: string): string {
+  const joined = /^([A-Za-z]:)?\//.test(path) ? path : `${directory}/${path}`
+  const segments: string[] = []
+  for (const segment of joined.split('/').filter((segment) => segment !== '' && segment !== '.')) {
+    if (segment === '..' && segments.length > 0 && segments.at(-1) !== '..') segments.pop()
+    else segments.push(segment)
+  }
+  return `${joined.startsWith('/') ? '/' : ''}${segments.join('/')}` || '.'
+}
+
+function resolveSource(directory: string, source: SourceConfig): SourceConfig {
+  const resolve = (path: string): string => resolvePath(directory, path)
+  if ('path' in source) return { ...source, path: resolve(source.path) }
+  return { ...source, chart: resolve(source.chart), values: source.values.map(resolve) }
+}
+
+function toConfig(fields: Fields, directory: string): Config {
+  const { sources, exclude, variables, cluster, images, lints, scenarios } = fields
+  return {
+    ...(sources && { sources: sources.map((source) => resolveSource(directory, source)) }),
+    exclude: exclude ?? [],
+    directory,
+    variables: variables ?? {},
+    ...(cluster?.nodes && { nodes: cluster.nodes }),
+    ...(cluster?.existing && { existing: cluster.existing.map((path) => resolvePath(directory, path)) }),
+    images: images ?? [],
+    lints: lints ?? {},
+    scenarios: scenarios ?? [],
+  }
+}
+
+/** A file or folder, and the field that names it. */
+type Reference = readonly [path: string, field: string]
+
+function sourceReferences(source: SourceConfig, index: number): readonly Reference[] {
+  if ('path' in source) return [[source.path, `sources[${index}].path`]]
+  const values = source.values.map((path, position): Reference => [path, `sources[${index}].values[${position}]`])
+  return [[source.chart, `sources[${index}].chart`], ...values]
+}
+
+const referencesOf = ({ sources = [], existing = [] }: Config): readonly Reference[] => [
+  ...sources.flatMap(sourceReferences),
+  ...existing.map((path, index): Reference => [path, `cluster.existing[${index}]`]),
+]
+
+const missingPath = ([path, field]: Reference): FieldProblem => ({
+  path: field.match(/\w+/g)!,
+  message: `${field}: "${path}" does not exist`,
+  fix: 'Correct the path. It is relative to the folder of this file.',
+})
+
+function readValue(
+  value: unknown,
+  file: string,
+  placeOf: (path: readonly string[]) => Place,
+  { exists = () => true }: ReadConfigOptions,
+): ReadConfig {
+  const result = validate(configSchema, value)
+  if ('problems' in result) return { findings: problemFindings(result.problems, placeOf, { rule: RULE }) }
+  const config = toConfig(result.value, resolvePath('.', file.replace(/[^/]*$/, '')))
+  const missing = referencesOf(config).filter(([path]) => !exists(path))
+  if (missing.length === 0) return { config }
+  return { findings: problemFindings(missing.map(missingPath), placeOf, { rule: RULE }) }
+}
+
+function readText(text: string, file: string, options: ReadConfigOptions): ReadConfig {
+  const at = (line: number): Place => ({ file, line, column: 1 })
+  const refuse = (line: number, message: string, fix: string): ReadConfig => ({
+    findings: [{ severity: 'error', rule: RULE, place: at(line), message, fix }],
+  })
+  // `y` and `no` stay strings: they are likely names of zones and values of labels.
+  const [first, second] = splitYaml(text)
+    .map(({ text, firstLine }) => ({ firstLine, parsed: parseYaml(text, { keepsWords: true }) }))
+    .filter(({ parsed }) => !parsed.ok || parsed.value !== null)
+  if (!first) return readValue({}, file, () => at(1), options)
+  const { firstLine, parsed } = first
+  if (!parsed.ok) {
+    const line = firstLine + Math.max(parsed.problem.line, 1) - 1
+    return refuse(line, `invalid YAML: ${parsed.problem.message}`, 'Correct the syntax at or before this line.')
+  }
+  if (second) return refuse(second.firstLine, 'a Config is a single YAML document', 'Merge or remove this document.')
+  const placeOf = readManifests(text, file).manifests[0]?.placeOf ?? (() => at(firstLine))
+  return readValue(parsed.value, file, placeOf, options)
+}
+
+/** Paths in the Config are resolved against the folder of `path`, which uses forward slashes. */
+export function readConfig(
+  input: string | ConfigInput,
+  path = 'kubefold.yaml',
+  options: ReadConfigOptions = {},
+): ReadConfig {
+  if (typeof input === 'string') return readText(input.replace(/^\uFEFF/, ''), path, options)
+  return readValue(input, path, () => ({ file: path, line: 1, column: 1 }), options)
+}

@@ -1,0 +1,91 @@
+/** The schema of `kubefold.yaml`. The JSON Schema and the tables of docs/config.md are generated from it. */
+import { z } from 'zod'
+import { choiceProblem, GROUPS, LINTS } from '../lints/lints.ts'
+import { SCENARIO_NAMES } from '../scenarios/result.ts'
+import { didYouMean, reject } from '../schema/problems.ts'
+import { looseString } from '../schema/scalars.ts'
+import { imageRule } from './images-schema.ts'
+import { nodePools } from './nodes-schema.ts'
+import { filePath, source } from './sources-schema.ts'
+
+const variableName = z.string().check((context) => {
+  if (!/^[A-Za-z_]\w*$/.test(context.value))
+    reject(context, 'is not a variable name', 'Use letters, digits and "_", without "${" and "}".')
+})
+
+const lintName = z.string().check((context) => {
+  if (choiceProblem(context.value) === undefined) return
+  const names = [...Object.keys(GROUPS), ...LINTS.map(({ name }) => name)]
+  const fix = didYouMean(context.value, names) ?? 'Run `kubefold check --list-lints` for the names.'
+  reject(context, 'there is no lint or group with this name', fix)
+})
+
+const isOn = z.union([z.enum(['on', 'off']).transform((word) => word === 'on'), z.boolean()])
+
+const scenarioName = z.enum(['all', ...SCENARIO_NAMES])
+
+const scenarios = z.union([scenarioName, z.array(scenarioName)]).transform((input) => {
+  const names = [input].flat()
+  return SCENARIO_NAMES.filter((name) => names.includes(name) || names.includes('all'))
+})
+
+const cluster = z.strictObject({
+  nodes: nodePools.nullish().meta({
+    description: 'The node pools. By default, nodes are inferred so that the manifests fit.',
+    examples: [[{ count: 3, cpu: 8, memory: '32Gi' }]],
+  }),
+  existing: z
+    .array(filePath)
+    .nullish()
+    .meta({
+      description:
+        'Files and folders with what the cluster already has: manifests, CRDs or `kubectl get -o yaml` output. Once this is set, missing objects are no longer assumed to exist.',
+      examples: [['platform/', 'dump.yaml']],
+    }),
+})
+
+/** A section may be null, which is how YAML reads one whose entries are all commented out. */
+export const configSchema = z
+  .strictObject({
+    apiVersion: z.literal('kubefold/v1').optional().describe('The version of this format.'),
+    kind: z.literal('Config').optional().describe('The kind of this document.'),
+    sources: z
+      .array(source)
+      .min(1)
+      .nullish()
+      .meta({
+        description:
+          'The applications to check, each in a cluster of its own. A string is short for `{path: …}`. By default, they are discovered in the paths given.',
+        examples: [[{ path: 'deploy/overlays/prod' }]],
+      }),
+    exclude: z
+      .array(z.string().min(1))
+      .nullish()
+      .meta({ description: 'Files and folders to skip, in .gitignore syntax.', examples: [['**/testdata/**']] }),
+    variables: z
+      .record(variableName, looseString)
+      .nullish()
+      .meta({
+        description: 'Values for `${NAME}` placeholders in manifests.',
+        examples: [{ CLUSTER_DOMAIN: 'example.com' }],
+      }),
+    cluster: cluster.nullish().describe('The cluster that the applications are deployed to.'),
+    images: z
+      .array(imageRule)
+      .nullish()
+      .meta({
+        description: 'How containers behave. The first rule that matches an image applies.',
+        examples: [[{ match: 'ghcr.io/acme/web:*', startup: '20s' }]],
+      }),
+    lints: z
+      .record(lintName, isOn)
+      .nullish()
+      .meta({
+        description: 'Turns lints on or off, by name, by group or with `all`.',
+        examples: [{ 'latest-tag': 'off' }],
+      }),
+    scenarios: scenarios
+      .nullish()
+      .meta({ description: 'The built-in scenarios to run.', examples: [['drain', 'rollout']] }),
+  })
+  .meta({ title: 'kubefold Config', description: 'The sources, the target cluster and the behavior of images.' })
