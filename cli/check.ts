@@ -7,12 +7,12 @@ import type { Choice } from '../engine/check/lints/lints.ts'
 import { applyManifests } from '../engine/check/manifests/apply.ts'
 import { type Finding, placeText } from '../engine/check/manifests/finding.ts'
 import { type Manifest, type ReadFile, readManifests } from '../engine/check/manifests/manifest.ts'
+import { isCheck, MAX_RUNS } from '../engine/check/spec/check-file.ts'
+import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
+import { describeFault, FAULT_KINDS } from '../engine/check/spec/faults.ts'
+import { isUnreached } from '../engine/check/spec/result.ts'
 import { linesFor } from '../engine/check/trials/beginning.ts'
-import { isCheck, MOST_RUNS } from '../engine/check/trials/check-file.ts'
-import { faresWith, tableText } from '../engine/check/trials/each.ts'
-import { aboutFault, FAULT_KINDS } from '../engine/check/trials/mishap.ts'
 import { verdictFindings } from '../engine/check/trials/plain.ts'
-import { isUnreached } from '../engine/check/trials/tried.ts'
 import { beginHistory, type History } from '../engine/cluster/history.ts'
 import { ADD_ONS } from '../engine/cluster/presets/add-ons.ts'
 import { newCluster, nodes } from '../engine/cluster/presets/cluster.ts'
@@ -20,12 +20,12 @@ import { settle } from '../engine/cluster/run.ts'
 import { parseDuration } from '../engine/std/duration.ts'
 import { type Millis, minutes } from '../engine/std/time.ts'
 import { PAGE_FLAG, seedOf, WORLD_FLAGS } from './begin.ts'
+import { runChecks } from './check/checks.ts'
 import { manifestFiles } from './check/files.ts'
 import { choiceOf, listOfLints, withoutLinted } from './check/lints.ts'
 import { type Report, reportJson, reportText } from './check/report.ts'
 import { annotations, reportFiles, writeReports } from './check/report-files.ts'
 import { settleApplied } from './check/settle.ts'
-import { tryChecks } from './check/trials.ts'
 import { columns, EXIT, type Given, type Subcommand, UsageProblem } from './command.ts'
 
 const MOST_NODES = 5000
@@ -73,7 +73,7 @@ const told = (findings: readonly Finding[]): readonly Finding[] => [
 ]
 
 const runsOf = (given: Given): number | undefined =>
-  given.text('runs') === undefined ? undefined : given.number('runs', { least: 1, most: MOST_RUNS })
+  given.text('runs') === undefined ? undefined : given.number('runs', { least: 1, most: MAX_RUNS })
 
 /** Manifests that stand beside a check are its own: it brings them into a cluster of theirs. */
 const plainManifests = (read: readonly ReadFile[]): readonly Manifest[] =>
@@ -84,7 +84,7 @@ function tryWithEach(given: Given, names: readonly string[]): number {
   const [runs, checks] = [runsOf(given), manifestFiles(given.args)]
   const how = { seed: seedOf(given), ...(runs !== undefined && { runs }) }
   const rows = manifestFiles(names).map(
-    (other) => [other.path, checks.flatMap((file) => faresWith(file, other, how))] as const,
+    (other) => [other.path, checks.flatMap((file) => runChecksWith(file, other, how))] as const,
   )
   process.stdout.write(tableText(rows))
   if (rows.some(([, fates]) => fates.some(({ is }) => is === 'broken'))) return EXIT.found
@@ -103,7 +103,7 @@ async function run(given: Given): Promise<number> {
   const files = manifestFiles(given.args)
   const read = files.map(({ path, text }) => readManifests(text, path))
   const taken = applyAll(given, plainManifests(read), lints)
-  const checks = await tryChecks(files, { seed, runs, page, lints })
+  const checks = await runChecks(files, { seed, runs, page, lints })
   const report: Report = {
     ...taken,
     files: files.length,
@@ -149,7 +149,7 @@ A document of kind Check says what must be true of the other documents of its fi
 Expectations are always, never, sometimes, eventually (within, lasting), and when … then (within). There are also
 ready(object), answers('web:80') and reaches('app=client', 'web:80'). Faults:
 
-${columns(FAULT_KINDS.map((kind) => [kind, aboutFault(kind)]))}
+${columns(FAULT_KINDS.map((kind) => [kind, describeFault(kind)]))}
 
 Lints find what a cluster takes and people regret: a budget that lets no drain end, a port on which nobody listens. Where it can be tried,
 it was tried in this cluster. --list-lints names them. A check says for its manifests which are looked for, and an object which it ignores:

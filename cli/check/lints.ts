@@ -2,7 +2,7 @@
 import { resolve } from 'node:path'
 import { type Choice, choiceProblem, isWanted, LINTS, sentenceOf } from '../../engine/check/lints/lints.ts'
 import type { Finding } from '../../engine/check/manifests/finding.ts'
-import type { TriedCheck } from '../../engine/check/trials/tried.ts'
+import type { CheckResult } from '../../engine/check/spec/result.ts'
 import { columns, type Given, UsageProblem } from '../command.ts'
 
 const SAID: Readonly<Record<string, boolean>> = { on: true, off: false }
@@ -24,7 +24,7 @@ export const listOfLints = (): string =>
   columns(LINTS.map((one) => [`${isWanted(one, []) ? '*' : ' '} ${one.name}`, `${one.group}: ${sentenceOf(one.lint)}`]))
 
 /** Without those in manifests for which a check says itself what is looked for. */
-export function withoutLinted(findings: readonly Finding[], checks: readonly TriedCheck[]): readonly Finding[] {
+export function withoutLinted(findings: readonly Finding[], checks: readonly CheckResult[]): readonly Finding[] {
   const linted = new Set(checks.flatMap((one) => one.linted).map((file) => resolve(file)))
   return findings.filter(({ lint, place }) => !lint || !linted.has(resolve(place.file)))
 }

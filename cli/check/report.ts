@@ -3,7 +3,7 @@
 import { type Applied, titleOf } from '../../engine/check/manifests/apply.ts'
 import { type Finding, findingText, type Severity } from '../../engine/check/manifests/finding.ts'
 import type { Verdict } from '../../engine/check/manifests/readiness.ts'
-import { type TriedCheck, triedText } from '../../engine/check/trials/tried.ts'
+import { type CheckResult, summarizeCheck } from '../../engine/check/spec/result.ts'
 import type { Millis } from '../../engine/std/time.ts'
 
 export interface Report {
@@ -15,7 +15,7 @@ export interface Report {
   /** When everything was whole; undefined when it never was. */
   readonly after: Millis | undefined
   readonly limit: Millis
-  readonly checks: readonly TriedCheck[]
+  readonly checks: readonly CheckResult[]
   readonly findings: readonly Finding[]
 }
 
@@ -53,7 +53,7 @@ export function summary({ files, nodes, seed, applied, verdicts, findings, check
 export const reportText = (report: Report): string =>
   [
     ...[...report.findings].sort(bySeverity).map(findingText),
-    ...report.checks.map((one) => `${triedText(one)}.`),
+    ...report.checks.map((one) => `${summarizeCheck(one)}.`),
     `${summary(report)}.`,
   ].join('\n')
 

@@ -11,7 +11,7 @@ import { getSorted } from '../std/sorted.ts'
 import { minutes, seconds } from '../std/time.ts'
 import type { Check, Trouble, Visitors } from './exercise.ts'
 import type { Unmet } from './grade.ts'
-import { beginningOf, endOf } from './trials/mishap.ts'
+import { injectionFacts, recoveryFacts } from './spec/faults.ts'
 
 const VISITORS = 'visitors'
 
@@ -37,8 +37,11 @@ function letHappen(world: World, trouble: Trouble, index: number): World {
     return { ...withPerson(world, terminal), agenda: schedule(world.agenda, at, line) }
   }
   const mishap = { fault: trouble.fault, on: trouble.hits, lasts: seconds(trouble.lasts) }
-  const begun = beginningOf(world, mishap).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
-  return { ...world, agenda: endOf(mishap).reduce((agenda, fact) => schedule(agenda, at + mishap.lasts, fact), begun) }
+  const begun = injectionFacts(world, mishap).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
+  return {
+    ...world,
+    agenda: recoveryFacts(mishap).reduce((agenda, fact) => schedule(agenda, at + mishap.lasts, fact), begun),
+  }
 }
 
 export const letAllHappen = (world: World, troubles: readonly Trouble[]): World => troubles.reduce(letHappen, world)

@@ -5,7 +5,7 @@
  * Left out: variables that differ from learner to learner, forbidden commands, budgets.
  */
 import { parseYaml } from '../std/yaml.ts'
-import type { FaultKind } from './trials/mishap.ts'
+import type { FaultKind } from './spec/faults.ts'
 
 /** When a check must hold. */
 export type Mode =

@@ -21,7 +21,7 @@ import { unmetSkew } from './skew.ts'
 import { unmetVisit } from './visit.ts'
 import { unmetAdmission, unmetInTheEnd, unmetThroughout, unmetTyped } from './what-if.ts'
 
-const trials = part<typeof import('./trials/at-terminal.ts')>('trials')
+const checks = part<typeof import('./spec/command.ts')>('checks')
 
 /** Why a check does not hold: the key of a sentence, and what to fill into it. */
 export interface Unmet {
@@ -150,7 +150,7 @@ function unmetPart(world: World, check: Exclude<Check, { all: unknown }>): Unmet
   if ('visit' in check) return unmetVisit(world, check)
   if ('typed' in check) return unmetTyped(world, check)
   if ('admits' in check) return unmetAdmission(world, check)
-  if ('finds' in check) return trials().unmetFinding(world, check)
+  if ('finds' in check) return checks().unmetFinding(world, check)
   if ('served' in check) return unmetService(world, check)
   return { says: 'not-yet', facts: {} }
 }

@@ -4,7 +4,7 @@ import type { Assumption } from './manifests/assumption.ts'
 import type { Finding, Place } from './manifests/finding.ts'
 import type { ScenarioResult } from './scenarios/result.ts'
 import type { Skipped, SourceType } from './sources/application.ts'
-import type { TriedCheck } from './trials/tried.ts'
+import type { CheckResult } from './spec/result.ts'
 
 export interface ObjectResult {
   /** `Deployment default/web` */
@@ -35,7 +35,7 @@ export interface Report {
   readonly timeout: Millis
   readonly isStatic: boolean
   readonly applications: readonly ApplicationResult[]
-  readonly checks: readonly TriedCheck[]
+  readonly checks: readonly CheckResult[]
   /** Findings that belong to no application and no Check. */
   readonly findings: readonly Finding[]
   readonly skipped: readonly Skipped[]

@@ -56,11 +56,11 @@ const answer: Command = atOnce(({ argv, files }) => {
 }, 'Answer a question of the exercise: answer TASK WORDS…')
 
 /** Whatever tries checks makes worlds of its own, so it stands above this one and only its shape is known here. */
-const trials = part<{ readonly kubefold: Command }>('trials')
+const checks = part<{ readonly kubefold: Command }>('checks')
 
 const kubefold: Command = {
   about: 'Say what must be true, and let a search try to break it: kubefold check FILE…',
-  run: (state, input, host) => trials().kubefold.run(state, input, host),
+  run: (state, input, host) => checks().kubefold.run(state, input, host),
 }
 
 export const teachingCommands = (desk: Desk): Readonly<Record<string, Command>> => ({

@@ -13,12 +13,12 @@ import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { type Applied, applyManifests } from '../manifests/apply.ts'
 import type { Finding } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import type { CheckFile } from './check-file.ts'
-import { allReady, type Spot } from './condition.ts'
-import type { Luggage } from './luggage.ts'
-import type { Beginning } from './trial.ts'
+import type { CheckFile } from '../spec/check-file.ts'
+import { allReady, type ObjectRef } from '../spec/expression.ts'
+import type { CheckInputs } from '../spec/inputs.ts'
+import type { InitialState } from '../spec/run.ts'
 
-export interface Prepared extends Beginning {
+export interface Prepared extends InitialState {
   readonly isReady: boolean
   /** Of the manifests, those that the cluster took. */
   readonly taken: readonly Applied[]
@@ -51,7 +51,7 @@ const WITH_VOLUMES = [
 export const linesFor = (manifests: readonly Manifest[]): readonly string[] =>
   manifests.some(({ object }) => NEEDS_VOLUMES.test(JSON.stringify(object))) ? WITH_VOLUMES : []
 
-export const spotOf = ({ served, object }: Applied): Spot => ({
+export const spotOf = ({ served, object }: Applied): ObjectRef => ({
   resource: resourceNameOf(served),
   key: keyFor(object.metadata.namespace, object.metadata.name),
 })
@@ -65,7 +65,7 @@ interface Rested {
 /** Until all of it has been ready for a while, or as long as was allowed. */
 export function untilReady(
   begun: World,
-  applied: readonly Spot[],
+  applied: readonly ObjectRef[],
   limit: Millis,
   onLook: (world: World) => void = () => {},
 ): Rested {
@@ -87,7 +87,7 @@ const freshCluster = rememberedByText((name) => {
 
 export function prepare(
   { preset, addOns }: Pick<CheckFile, 'preset' | 'addOns'>,
-  { manifests, files }: Luggage,
+  { manifests, files }: CheckInputs,
   seed: number,
 ): Prepared {
   const fresh = freshCluster(`${preset} ${seed}`)

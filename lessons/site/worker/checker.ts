@@ -3,9 +3,10 @@
  */
 import { type Finding, headline, placeText } from '../../../engine/check/manifests/finding.ts'
 import { type Manifest, readManifests } from '../../../engine/check/manifests/manifest.ts'
-import { isCheck, readCheckFile } from '../../../engine/check/trials/check-file.ts'
+import { isCheck, readCheckFile } from '../../../engine/check/spec/check-file.ts'
+import { type CheckResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
+import { runCheck } from '../../../engine/check/spec/run-check.ts'
 import { tryPlain } from '../../../engine/check/trials/plain.ts'
-import { type TriedCheck, triedText, tryManifest } from '../../../engine/check/trials/tried.ts'
 import type { Shared } from '../../../engine/cluster/history.ts'
 import '../../../engine/parts/index.ts'
 import type { FileProblem } from './problems.ts'
@@ -52,8 +53,8 @@ function problemsIn(text: string): readonly FileProblem[] {
   return [...findings.map(({ place, message }) => ({ line: place.line, says: message })), ...ofChecks]
 }
 
-const triedOf = (tried: TriedCheck): Tried => ({
-  says: triedText(tried),
+const triedOf = (tried: CheckResult): Tried => ({
+  says: summarizeCheck(tried),
   told: tried.findings.map(toldOf),
   ...(tried.shared && { shared: tried.shared }),
 })
@@ -69,7 +70,7 @@ function tryAll(text: string, onRun: (done: number, runs: number) => void): read
   const luggage = { manifests: manifests.filter((one) => !isMeant(one)), files: {}, findings: [] }
   if (findings.length > 0) return [{ says: placeText(findings[0]!.place), told: findings.map(toldOf) }]
   if (checks.length === 0 && manifests.length > 0) return [plainlyTried(manifests)]
-  return checks.map((manifest) => triedOf(tryManifest({ manifest, luggageOf: () => luggage, seed: SEED, onRun })))
+  return checks.map((manifest) => triedOf(runCheck({ manifest, inputsOf: () => luggage, seed: SEED, onRun })))
 }
 
 const say = (news: CheckerNews): void => self.postMessage(news)

@@ -9,7 +9,7 @@ import { part as partOfEngine } from '../../../engine/std/part.ts'
 import type { TreeMap } from '../../../engine/std/tree.ts'
 import { parseYaml, splitYaml, type YamlPart } from '../../../engine/std/yaml.ts'
 
-const trials = partOfEngine<typeof import('../../../engine/check/trials/at-terminal.ts')>('trials')
+const checks = partOfEngine<typeof import('../../../engine/check/spec/command.ts')>('checks')
 
 export interface FileProblem {
   /** Counted from one. */
@@ -60,7 +60,7 @@ function pathIn(message: string): string {
 
 /** A check is read by whoever tries it, and by no API server. */
 function checkProblems(part: YamlPart, check: TreeMap): readonly FileProblem[] {
-  const read = trials().readCheckFile(check)
+  const read = checks().readCheckFile(check)
   if (!('length' in read)) return []
   return read.map(({ path, says }) => {
     const place = path.map((step) => (/^\d+$/.test(step) ? `[${step}]` : step)).join('.')

@@ -1,32 +1,18 @@
 /** What came of a check, for people and for programs: which expectations held, and the story of the one that did not. */
-import type { Shared } from '../../cluster/history.ts'
+import { keyFor } from '../../api/object.ts'
+import { resourceNameOf } from '../../api/schema-table.ts'
 import { formatDuration } from '../../std/duration.ts'
+import { type Deployed, deploy, type Environment } from '../cluster/deploy.ts'
+import { DEFAULT_CONFIG } from '../config/config.ts'
 import { findLints } from '../lints/find.ts'
 import type { Choice } from '../lints/lints.ts'
-import type { Finding, Place } from '../manifests/finding.ts'
-import type { Manifest } from '../manifests/manifest.ts'
-import { type Prepared, prepare } from './beginning.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { type CheckFile, type FileProblem, readCheckFile } from './check-file.ts'
-import type { Luggage, ReadLuggage } from './luggage.ts'
-import type { Done } from './trial.ts'
-import { type Broken, type Trials, tryCheck } from './trials.ts'
-
-/** `not reached`: no run gave it an occasion to be broken. `undecided`: another was broken before, or the cluster never got ready. */
-export type Verdict = 'held' | 'broken' | 'not reached' | 'undecided'
-
-export interface TriedCheck {
-  readonly name: string
-  readonly place: Place
-  readonly runs: number
-  readonly expectations: readonly { readonly says: string; readonly because?: string; readonly verdict: Verdict }[]
-  readonly findings: readonly Finding[]
-  /** Files in whose manifests lints were looked for, as the check wants them. */
-  readonly linted: readonly string[]
-  /** The run in which something was broken, for who wants to see it. */
-  readonly shared?: Shared
-}
-
-export const isUnreached = ({ verdict }: TriedCheck['expectations'][number]): boolean => verdict === 'not reached'
+import type { CheckInputs, LoadedInputs } from './inputs.ts'
+import { type CheckResult, isUnreached } from './result.ts'
+import type { Done } from './run.ts'
+import { type Broken, type Trials, tryCheck } from './search.ts'
 
 const titleOf = (name: string): string => `Check ${name}`
 
@@ -58,7 +44,7 @@ function story({ at, why, done, seed, expectation: { because } }: Broken): reado
 
 // ---- a check that was tried ----
 
-function verdictsOf({ expect }: CheckFile, { broken, reached }: Trials): TriedCheck['expectations'] {
+function verdictsOf({ expect }: CheckFile, { broken, reached }: Trials): CheckResult['expectations'] {
   return expect.map((expectation, index) => {
     const { says, because } = expectation
     const sentence = { says, ...(because && { because }) }
@@ -77,7 +63,7 @@ function brokenFinding({ name }: CheckFile, { placeOf }: Manifest, broken: Broke
 const unreachedFindings = (
   { name, expect }: CheckFile,
   { placeOf }: Manifest,
-  expectations: TriedCheck['expectations'],
+  expectations: CheckResult['expectations'],
 ): readonly Finding[] =>
   expect
     .filter((_expectation, index) => isUnreached(expectations[index]!))
@@ -88,7 +74,7 @@ const unreachedFindings = (
       message: `no run gave an occasion for this, so nothing is known of it: ${says}`,
     }))
 
-type Verdicts = Omit<TriedCheck, 'linted'>
+type Verdicts = Omit<CheckResult, 'linted' | 'assumptions'>
 
 function tried(check: CheckFile, manifest: Manifest, trials: Trials): Verdicts {
   const { broken, runs } = trials
@@ -100,7 +86,7 @@ function tried(check: CheckFile, manifest: Manifest, trials: Trials): Verdicts {
 
 // ---- a check that could not be tried ----
 
-function unreadable({ object, place, placeOf }: Manifest, problems: readonly FileProblem[]): TriedCheck {
+function unreadable({ object, place, placeOf }: Manifest, problems: readonly FileProblem[]): CheckResult {
   const name = String((object.metadata as { readonly name?: string } | undefined)?.name ?? 'without a name')
   const findings = problems.map(
     ({ path, says }): Finding => ({
@@ -110,7 +96,7 @@ function unreadable({ object, place, placeOf }: Manifest, problems: readonly Fil
       message: says,
     }),
   )
-  return { name, place, runs: 0, expectations: [], findings, linted: [] }
+  return { name, place, runs: 0, expectations: [], findings, assumptions: [], linted: [] }
 }
 
 function neverBegun({ name, expect }: CheckFile, { place }: Manifest, findings: readonly Finding[]): Verdicts {
@@ -128,8 +114,9 @@ function neverBegun({ name, expect }: CheckFile, { place }: Manifest, findings: 
 
 export interface Trying {
   readonly manifest: Manifest
-  readonly luggageOf: (check: CheckFile) => ReadLuggage
+  readonly inputsOf: (check: CheckFile) => LoadedInputs
   readonly seed: number
+  readonly environment?: Environment
   /** Instead of what the check says. */
   readonly runs?: number
   /** Before what the check says. */
@@ -138,47 +125,57 @@ export interface Trying {
 }
 
 /** Clusters by their seed: each is made ready once. */
-function beginnings(check: CheckFile, luggage: Luggage): (seed: number) => Prepared {
-  const known = new Map<number, Prepared>()
+function beginnings(
+  check: CheckFile,
+  { manifests, files }: CheckInputs,
+  environment: Environment,
+): (seed: number) => Deployed {
+  const { preset, addOns } = check
+  const later = Object.entries(files).flatMap(([path, text]) => readManifests(text, path).manifests)
+  const known = new Map<number, Deployed>()
   return (seed) => {
-    const prepared = known.get(seed) ?? prepare(check, luggage, seed)
+    const prepared = known.get(seed) ?? deploy(manifests, { environment, seed, preset, addOns, files, later })
     known.set(seed, prepared)
     return prepared
   }
 }
 
 /** Reads a check and tries it, as far as it can be read and its cluster gets ready. */
-export function tryManifest(trying: Trying): TriedCheck {
-  const { manifest, luggageOf, seed, lints = {} } = trying
+export function runCheck(trying: Trying): CheckResult {
+  const { manifest, inputsOf, seed, lints = {}, environment = { config: DEFAULT_CONFIG, existing: [] } } = trying
   const check = readCheckFile(manifest.object)
   if ('length' in check) return unreadable(manifest, check)
-  const luggage = luggageOf(check)
-  const begin = beginnings(check, luggage)
-  const { world, taken } = begin(seed)
+  const luggage = inputsOf(check)
+  const begin = beginnings(check, luggage, environment)
+  const { world, applied, assumptions } = begin(seed)
   const verdicts = tryReady(check, luggage, begin, trying)
   return {
     ...verdicts,
-    findings: [...findLints({ world, applied: taken }, [lints, check.lints]), ...verdicts.findings],
+    findings: [...findLints({ world, applied }, [environment.config.lints, lints, check.lints]), ...verdicts.findings],
+    assumptions,
     linted: luggage.manifests.map(({ place }) => place.file),
   }
 }
 
 function tryReady(
   check: CheckFile,
-  luggage: ReadLuggage,
-  begin: (seed: number) => Prepared,
+  luggage: LoadedInputs,
+  begin: (seed: number) => Deployed,
   { manifest, seed, runs = check.runs, onRun }: Trying,
 ): Verdicts {
-  const { isReady, findings } = begin(seed)
+  const { readyAfter, findings } = begin(seed)
   const isRefused = findings.some(({ severity }) => severity === 'error')
-  if (!isReady || isRefused) return neverBegun(check, manifest, [...luggage.findings, ...findings])
-  return tried(check, manifest, tryCheck({ check, begin, runs, seed, onRun: (done) => onRun?.(done, runs) }))
-}
-
-/** `Check web: 3 expectations held in 50 runs` */
-export function triedText({ name, runs, expectations }: TriedCheck): string {
-  const count = (verdict: Verdict) => expectations.filter((one) => one.verdict === verdict).length
-  const verdicts = (['held', 'broken', 'not reached', 'undecided'] as const).filter((verdict) => count(verdict) > 0)
-  const counted = verdicts.map((verdict) => `${count(verdict)} ${verdict}`).join(', ')
-  return `Check ${name}: ${counted || 'could not be read'}; ${runs} ${runs === 1 ? 'run' : 'runs'}`
+  if (readyAfter === undefined || isRefused) return neverBegun(check, manifest, [...luggage.findings, ...findings])
+  const initialState = (of: number) => ({
+    ...begin(of),
+    applied: begin(of).applied.map(({ served, object }) => ({
+      resource: resourceNameOf(served),
+      key: keyFor(object.metadata.namespace, object.metadata.name),
+    })),
+  })
+  return tried(
+    check,
+    manifest,
+    tryCheck({ check, begin: initialState, runs, seed, onRun: (done) => onRun?.(done, runs) }),
+  )
 }

@@ -5,8 +5,8 @@
 import fc from 'fast-check'
 import type { Millis } from '../../std/time.ts'
 import type { CheckFile, Expectation, FaultWish } from './check-file.ts'
-import { comesBetween, victimsOf } from './mishap.ts'
-import { type Act, type Beginning, type Blows, type Done, type Outcome, tryOnce } from './trial.ts'
+import { comesBetween, victimsOf } from './faults.ts'
+import { type Act, type Blows, type Done, type InitialState, type Outcome, tryOnce } from './run.ts'
 
 export interface Broken {
   readonly expectation: Expectation
@@ -29,7 +29,7 @@ export interface Trials {
 export interface TrialTask {
   readonly check: CheckFile
   /** The cluster of a seed with everything in it. */
-  readonly begin: (seed: number) => Beginning
+  readonly begin: (seed: number) => InitialState
   readonly runs: number
   readonly seed: number
   readonly onRun?: (runs: number) => void

@@ -4,7 +4,7 @@
  */
 import type { Millis } from '../../std/time.ts'
 import type { Expectation } from './check-file.ts'
-import type { Condition, Scene } from './condition.ts'
+import type { Condition, Snapshot } from './expression.ts'
 
 export interface Standing {
   /** It could have been broken, or was seen; otherwise a run says nothing about it. */
@@ -18,12 +18,12 @@ export const UNTRIED: Standing = { isReached: false }
 
 const REACHED: Standing = { isReached: true }
 
-const brokenAt = ({ world }: Scene, why: string): Standing => ({ isReached: true, broken: { at: world.now, why } })
+const brokenAt = ({ world }: Snapshot, why: string): Standing => ({ isReached: true, broken: { at: world.now, why } })
 
 const inSeconds = (time: Millis): string => `${time / 1000} s`
 
 /** What has no answer is not known to be false. */
-function standsNever(condition: Condition, scene: Scene): Standing {
+function standsNever(condition: Condition, scene: Snapshot): Standing {
   const why = condition.mistake(scene) ?? (condition.holds(scene) ? `${condition.text} is true` : undefined)
   return why === undefined ? REACHED : brokenAt(scene, why)
 }
@@ -32,7 +32,7 @@ type Later = Extract<Expectation, { readonly is: 'eventually' }>
 type Following = Extract<Expectation, { readonly is: 'when' }>
 
 /** It counts from when all is calm, and is met when it has held long enough. */
-function standsLater(expectation: Later, standing: Standing, scene: Scene, calmSince: Millis | undefined): Standing {
+function standsLater(expectation: Later, standing: Standing, scene: Snapshot, calmSince: Millis | undefined): Standing {
   if (calmSince === undefined || standing.isReached) return standing
   const { condition, within, lasting } = expectation
   const { now } = scene.world
@@ -45,7 +45,7 @@ function standsLater(expectation: Later, standing: Standing, scene: Scene, calmS
   return since === standing.since ? standing : { isReached: false, ...(since !== undefined && { since }) }
 }
 
-function standsFollowing({ condition, then, within }: Following, standing: Standing, scene: Scene): Standing {
+function standsFollowing({ condition, then, within }: Following, standing: Standing, scene: Snapshot): Standing {
   const { now } = scene.world
   if (standing.since === undefined && !condition.holds(scene)) return standing
   if (then.holds(scene)) return REACHED
@@ -58,7 +58,7 @@ function standsFollowing({ condition, then, within }: Following, standing: Stand
 export function stands(
   expectation: Expectation,
   standing: Standing,
-  scene: Scene,
+  scene: Snapshot,
   calmSince: Millis | undefined,
 ): Standing {
   if (standing.broken) return standing

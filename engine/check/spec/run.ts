@@ -11,15 +11,15 @@ import { listObjects } from '../../etcd/store.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
 import type { CheckFile, Step } from './check-file.ts'
-import type { Scene, Spot } from './condition.ts'
-import { beginningOf, endOf, type FaultKind, type Mishap, victimsOf } from './mishap.ts'
-import { isOpen, type Standing, stands, UNTRIED } from './standing.ts'
+import type { ObjectRef, Snapshot } from './expression.ts'
+import { type Fault, type FaultKind, injectionFacts, recoveryFacts, victimsOf } from './faults.ts'
+import { isOpen, type Standing, stands, UNTRIED } from './monitor.ts'
 
 /** Where runs begin: everything that was brought into the cluster is ready. */
-export interface Beginning {
+export interface InitialState {
   readonly shared: Shared
   readonly world: World
-  readonly applied: readonly Spot[]
+  readonly applied: readonly ObjectRef[]
 }
 
 /** A mishap before it is known whom it strikes: that depends on who is there by then. */
@@ -34,7 +34,7 @@ export interface Blow {
 export type Blows = readonly Blow[]
 
 /** Something that was done, and how long after the beginning. */
-export type Done = { readonly at: Millis } & ({ readonly run: string } | Mishap)
+export type Done = { readonly at: Millis } & ({ readonly run: string } | Fault)
 
 /** Somebody wrote something, and so long after the beginning. Whoever is struck now has done one half of what they were about. */
 export interface Act {
@@ -63,7 +63,7 @@ export interface Outcome {
 
 interface Trial {
   readonly check: CheckFile
-  readonly beginning: Beginning
+  readonly beginning: InitialState
 }
 
 const TERMINAL = 'main'
@@ -72,7 +72,7 @@ const isBroken = ({ standings }: Running): boolean => standings.some(({ broken }
 
 function look({ check, beginning }: Trial, running: Running): Running {
   const { world, calmSince } = running
-  const scene: Scene = { world, applied: beginning.applied }
+  const scene: Snapshot = { world, applied: beginning.applied }
   const standings = running.standings.map((standing, index) => stands(check.expect[index]!, standing, scene, calmSince))
   return { ...running, standings }
 }
@@ -124,9 +124,9 @@ function pass(trial: Trial, running: Running, until: Millis): Running {
 /** What is yet to happen, and how long after the beginning. */
 type Planned = { readonly at: Millis } & (
   | { readonly run: string }
-  | Mishap
+  | Fault
   | { readonly blow: Blow }
-  | { readonly ends: Mishap }
+  | { readonly ends: Fault }
 )
 
 const typing = (trial: Trial, running: Running, line: string): Running =>
@@ -139,7 +139,7 @@ const suffer = (trial: Trial, running: Running, facts: readonly Fact[]): Running
     running,
   )
 
-function struck(world: World, { fault, victim, lasts }: Blow): Mishap | undefined {
+function struck(world: World, { fault, victim, lasts }: Blow): Fault | undefined {
   if (typeof victim === 'string') return { fault, on: victim, lasts }
   const victims = victimsOf(world, fault)
   return victims.length === 0 ? undefined : { fault, on: victims[victim % victims.length]!, lasts }
@@ -153,10 +153,10 @@ interface Plan {
   readonly left: readonly Planned[]
 }
 
-function begins(trial: Trial, { running, left }: Plan, at: Millis, mishap: Mishap): Plan {
+function begins(trial: Trial, { running, left }: Plan, at: Millis, mishap: Fault): Plan {
   const noted = { ...running, done: [...running.done, { at, ...mishap }] }
   return {
-    running: suffer(trial, noted, beginningOf(running.world, mishap)),
+    running: suffer(trial, noted, injectionFacts(running.world, mishap)),
     left: inOrder([...left, { at: at + mishap.lasts, ends: mishap }]),
   }
 }
@@ -164,7 +164,7 @@ function begins(trial: Trial, { running, left }: Plan, at: Millis, mishap: Misha
 function happen(trial: Trial, plan: Plan, planned: Planned): Plan {
   const { running, left } = plan
   const { at } = planned
-  if ('ends' in planned) return { left, running: suffer(trial, running, endOf(planned.ends)) }
+  if ('ends' in planned) return { left, running: suffer(trial, running, recoveryFacts(planned.ends)) }
   if ('run' in planned) {
     const noted = { ...running, done: [...running.done, { at, run: planned.run }] }
     return { left, running: typing(trial, noted, planned.run) }
@@ -210,7 +210,7 @@ function recover(trial: Trial, disturbed: Running): Running {
 }
 
 /** One run with these blows, or with none. */
-export function tryOnce(check: CheckFile, beginning: Beginning, blows: Blows): Outcome {
+export function tryOnce(check: CheckFile, beginning: InitialState, blows: Blows): Outcome {
   const trial: Trial = { check, beginning }
   const { world, shared } = beginning
   let plan: Plan = {

@@ -10,7 +10,7 @@ import { runningContainer } from '../../machine/session.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
-export interface Mishap {
+export interface Fault {
   readonly fault: FaultKind
   /** A node, a part of the cluster, a Pod, or `node-1 node-2` for a link. */
   readonly on: string
@@ -23,8 +23,8 @@ interface Sort {
   readonly comesBetween?: true
   /** Whom it can strike now. */
   readonly victims: (world: World) => readonly string[]
-  readonly begins: (mishap: Mishap, world: World) => readonly Fact[]
-  readonly ends: (mishap: Mishap) => readonly Fact[]
+  readonly begins: (mishap: Fault, world: World) => readonly Fact[]
+  readonly ends: (mishap: Fault) => readonly Fact[]
 }
 
 const typed = (line: string): Fact => ({ type: 'line/entered', terminal: 'main', line })
@@ -122,7 +122,7 @@ export type FaultKind = keyof typeof SORTS
 
 export const FAULT_KINDS = Object.keys(SORTS) as readonly FaultKind[]
 
-export const aboutFault = (kind: FaultKind): string => SORTS[kind].about
+export const describeFault = (kind: FaultKind): string => SORTS[kind].about
 
 export const isFaultKind = (name: unknown): name is FaultKind => FAULT_KINDS.includes(name as FaultKind)
 
@@ -130,7 +130,7 @@ export const comesBetween = (kind: FaultKind): boolean => (SORTS[kind] as Sort).
 
 export const victimsOf = (world: World, kind: FaultKind): readonly string[] => SORTS[kind].victims(world)
 
-export const beginningOf = (world: World, mishap: Mishap): readonly Fact[] =>
+export const injectionFacts = (world: World, mishap: Fault): readonly Fact[] =>
   (SORTS[mishap.fault] as Sort).begins(mishap, world)
 
-export const endOf = (mishap: Mishap): readonly Fact[] => (SORTS[mishap.fault] as Sort).ends(mishap)
+export const recoveryFacts = (mishap: Fault): readonly Fact[] => (SORTS[mishap.fault] as Sort).ends(mishap)

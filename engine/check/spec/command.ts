@@ -15,14 +15,15 @@ import {
 } from '../../shell/command.ts'
 import { type Finding, findingText } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
+import { tryPlain } from '../trials/plain.ts'
 import { isCheck } from './check-file.ts'
-import { faresWith, type How, tableText } from './each.ts'
-import { luggageFor, type TextFile } from './luggage.ts'
-import { tryPlain } from './plain.ts'
-import { triedText, tryManifest } from './tried.ts'
+import { type How, runChecksWith, tableText } from './each.ts'
+import { inputsFor, type TextFile } from './inputs.ts'
+import { summarizeCheck } from './result.ts'
+import { runCheck } from './run-check.ts'
 
 export { readCheckFile } from './check-file.ts'
-export { unmetFinding } from './finds.ts'
+export { unmetFinding } from './grading.ts'
 
 type Place = Pick<CommandHost, 'files' | 'directory'>
 
@@ -69,8 +70,8 @@ function tryFile(place: Place, file: TextFile, how: How): readonly Told[] {
   const beside = (read: typeof filesAt) => (path: string) => read(place, `${folderOf(file.path)}${path}`)
   const luggage = { neighbours: manifests, read: beside(filesAt), find: beside(found) }
   return checks.map((manifest) => {
-    const tried = tryManifest({ manifest, luggageOf: (check) => luggageFor(check, luggage), ...how })
-    return { findings: tried.findings, says: triedText(tried) }
+    const tried = runCheck({ manifest, inputsOf: (check) => inputsFor(check, luggage), ...how })
+    return { findings: tried.findings, says: summarizeCheck(tried) }
   })
 }
 
@@ -89,7 +90,7 @@ function check(place: Place, names: readonly string[], flags: FlagValues): Finis
   const files = names.flatMap((name) => filesAt(place, name))
   if (flags.given('each')) {
     const others = flags.list('each').flatMap((name) => filesAt(place, name))
-    const rows = others.map((other) => [other.path, files.flatMap((file) => faresWith(file, other, how))] as const)
+    const rows = others.map((other) => [other.path, files.flatMap((file) => runChecksWith(file, other, how))] as const)
     return { out: tableText(rows), code: rows.some(([, fates]) => fates.some(({ is }) => is === 'broken')) ? 1 : 0 }
   }
   const told = files.flatMap((file) => tryFile(place, file, how))

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Expectation } from './check-file.ts'
-import type { Scene } from './condition.ts'
-import { stands, UNTRIED } from './standing.ts'
+import type { Snapshot } from './expression.ts'
+import { stands, UNTRIED } from './monitor.ts'
 
-const SCENE = { world: { now: 7000 } } as Scene
+const SCENE = { world: { now: 7000 } } as Snapshot
 
 const never = (holds: boolean, mistake?: string): Expectation => ({
   is: 'never',

@@ -5,8 +5,9 @@
 import { rememberedByText } from '../../std/remembered.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { isCheck } from './check-file.ts'
-import { manifestsIn, type TextFile } from './luggage.ts'
-import { type TriedCheck, tryManifest } from './tried.ts'
+import { manifestsIn, type TextFile } from './inputs.ts'
+import type { CheckResult } from './result.ts'
+import { runCheck } from './run-check.ts'
 
 export interface How {
   readonly seed: number
@@ -25,7 +26,7 @@ export interface Fate {
 const checksIn = ({ text, path }: TextFile): readonly Manifest[] =>
   readManifests(text, path).manifests.filter(({ object }) => isCheck(object))
 
-function fateOf({ name, expectations, findings }: TriedCheck): Fate {
+function fateOf({ name, expectations, findings }: CheckResult): Fate {
   const broken = expectations.find(({ verdict }) => verdict === 'broken')
   if (broken) return { check: name, is: 'broken', text: broken.because ?? broken.says }
   if (expectations.length > 0 && expectations.every(({ verdict }) => verdict === 'held'))
@@ -41,11 +42,11 @@ function fateOf({ name, expectations, findings }: TriedCheck): Fate {
 const fates = rememberedByText((asked: string): readonly Fate[] => {
   const [checks, file, how] = JSON.parse(asked) as readonly [TextFile, TextFile, How]
   const luggage = { ...manifestsIn([file]), files: {} }
-  return checksIn(checks).map((manifest) => fateOf(tryManifest({ manifest, luggageOf: () => luggage, ...how })))
+  return checksIn(checks).map((manifest) => fateOf(runCheck({ manifest, inputsOf: () => luggage, ...how })))
 })
 
 /** How each check in a file fares with the manifests of another. */
-export const faresWith = (checks: TextFile, file: TextFile, how: How): readonly Fate[] =>
+export const runChecksWith = (checks: TextFile, file: TextFile, how: How): readonly Fate[] =>
   fates(JSON.stringify([checks, file, how]))
 
 const fateText = ({ is, text }: Fate): string => (text === '' ? is : `${is}: ${text}`)

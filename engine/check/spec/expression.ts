@@ -21,28 +21,28 @@ import { remembered } from '../../std/remembered.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { judge } from '../manifests/readiness.ts'
+import { whyNot } from './explain.ts'
 import { answers, reaches } from './traffic.ts'
-import { whyNot } from './why-not.ts'
 
 /** Where an object is in the store. */
-export interface Spot {
+export interface ObjectRef {
   readonly resource: ResourceName
   readonly key: string
 }
 
 /** A cluster, and what was brought into it. */
-export interface Scene {
+export interface Snapshot {
   readonly world: World
-  readonly applied: readonly Spot[]
+  readonly applied: readonly ObjectRef[]
 }
 
 export interface Condition {
   readonly text: string
-  readonly holds: (scene: Scene) => boolean
+  readonly holds: (scene: Snapshot) => boolean
   /** Why it has no answer now: something that it speaks of is not there. */
-  readonly mistake: (scene: Scene) => string | undefined
+  readonly mistake: (scene: Snapshot) => string | undefined
   /** What makes it false now, or keeps it from being answered. */
-  readonly whyNot: (scene: Scene) => string
+  readonly whyNot: (scene: Snapshot) => string
 }
 
 // ---- objects as expressions see them ----
@@ -69,17 +69,18 @@ type Identified = Pick<KubeObject, 'apiVersion' | 'kind' | 'metadata'>
 
 const objectOf = (value: Value): Identified => originals.get(value as object) ?? (jsonOfValue(value) as Identified)
 
-function spotOf({ apiVersion, kind, metadata }: Identified): Spot {
+function spotOf({ apiVersion, kind, metadata }: Identified): ObjectRef {
   const served = kindOfObject(apiVersion, kind)
   return { resource: served ? resourceNameOf(served) : '', key: keyFor(metadata.namespace, metadata.name) }
 }
 
-const isWhole = ({ world }: Scene, { resource, key }: Spot): boolean => judge(world, resource, key).is !== 'not ready'
+const isWhole = ({ world }: Snapshot, { resource, key }: ObjectRef): boolean =>
+  judge(world, resource, key).is !== 'not ready'
 
-export const allReady = (scene: Scene): boolean => scene.applied.every((spot) => isWhole(scene, spot))
+export const allReady = (scene: Snapshot): boolean => scene.applied.every((spot) => isWhole(scene, spot))
 
 /** The first of all manifests that is not ready, and what is said of it. */
-function whyUnready({ world, applied }: Scene): string {
+function whyUnready({ world, applied }: Snapshot): string {
   const [said] = applied.flatMap(({ resource, key }) => {
     const verdict = judge(world, resource, key)
     return verdict.is === 'not ready'
@@ -101,7 +102,7 @@ function selecting(text: string, make: (hasLabels: HasLabels) => Value): Value {
 }
 
 /** They speak of the scene that is being asked about. */
-const wordsFor = (scene: () => Scene): Table => ({
+const wordsFor = (scene: () => Snapshot): Table => ({
   'ready(dyn): bool': (object: Value) => isWhole(scene(), spotOf(objectOf(object))),
   'list(A).ready(): list(A)': (objects: readonly Value[]) =>
     objects.filter((object) => isWhole(scene(), spotOf(objectOf(object)))),
@@ -123,7 +124,7 @@ const ASKS_NETWORK = /\b(?:answers|reaches)\(/
 const TRY_EVERY: Millis = 100
 
 /** What the answer follows from: as long as that is the same, so is the answer. */
-function basisFor(text: string, resources: readonly ResourceName[]): (scene: Scene) => readonly unknown[] {
+function basisFor(text: string, resources: readonly ResourceName[]): (scene: Snapshot) => readonly unknown[] {
   if (ASKS_NETWORK.test(text)) return ({ world }) => [Math.floor(world.now / TRY_EVERY)]
   const asksMore = ASKS_MORE.test(text)
   return ({ world: { server } }) => [
@@ -133,7 +134,10 @@ function basisFor(text: string, resources: readonly ResourceName[]): (scene: Sce
 }
 
 /** The same answer as long as nothing has changed from which it follows. */
-function rememberedFor(basis: ReturnType<typeof basisFor>, ask: (scene: Scene) => Value): (scene: Scene) => Value {
+function rememberedFor(
+  basis: ReturnType<typeof basisFor>,
+  ask: (scene: Snapshot) => Value,
+): (scene: Snapshot) => Value {
   let known: { readonly from: readonly unknown[]; readonly answer: Value } | undefined
   return (scene) => {
     const from = basis(scene)
@@ -145,19 +149,19 @@ function rememberedFor(basis: ReturnType<typeof basisFor>, ask: (scene: Scene) =
 /** Reads an expression; a text that says what is wrong with it, and where. */
 export function readCondition(text: string): Condition | string {
   const kinds = [...new Set(text.match(/\b[a-z]+\b/g) ?? [])].flatMap((name) => kindNamed(name) ?? [])
-  let asked!: Scene
+  let asked!: Snapshot
   const functions = new Map([...FUNCTIONS, ...functionsOf(wordsFor(() => asked))])
   const types = kinds.map((served) => [served.plural, listOf(jsonType(served))] as const)
   const program = compile(text, { variables: { ready: BOOL, ...Object.fromEntries(types) }, functions })
   if (isUnreadable(program)) return program.problem
   if (typeText(program.type) !== 'bool')
     return `a condition is true or false, and this is ${typeText(program.type)}: ${text}`
-  const namesIn = (scene: Scene): Readonly<Record<string, Value>> => {
+  const namesIn = (scene: Snapshot): Readonly<Record<string, Value>> => {
     asked = scene
     const lists = kinds.map((served) => [served.plural, valuesOf(scene.world, resourceNameOf(served))])
     return { ...(ASKS_ALL.test(text) && { ready: allReady(scene) }), ...Object.fromEntries(lists) }
   }
-  const whyNotIn = (scene: Scene): string => {
+  const whyNotIn = (scene: Snapshot): string => {
     const names = namesIn(scene)
     const found = program.ask(names)
     return isFailed(found)
@@ -166,7 +170,7 @@ export function readCondition(text: string): Condition | string {
   }
   const basis = basisFor(text, kinds.map(resourceNameOf))
   const answerIn = rememberedFor(basis, (scene) => program.ask(namesIn(scene)))
-  const mistakeIn = (scene: Scene): string | undefined => {
+  const mistakeIn = (scene: Snapshot): string | undefined => {
     const found = answerIn(scene)
     return isFailed(found) ? found.mistake : undefined
   }

@@ -7,8 +7,8 @@ import { parseDuration } from '../../std/duration.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
 import { type Choice, choiceProblem } from '../lints/lints.ts'
-import { type Condition, readCondition } from './condition.ts'
-import { FAULT_KINDS, type FaultKind, isFaultKind, type Mishap } from './mishap.ts'
+import { type Condition, readCondition } from './expression.ts'
+import { FAULT_KINDS, type Fault, type FaultKind, isFaultKind } from './faults.ts'
 
 export const CHECK_VERSION = 'kubefold/v1'
 
@@ -16,7 +16,7 @@ export const isCheck = ({ apiVersion, kind }: TreeMap): boolean =>
   kind === 'Check' && String(apiVersion).startsWith('kubefold')
 
 /** Something that is done so long after what was done before it; the first, after everything was ready. */
-export type Step = { readonly after: Millis } & ({ readonly run: string } | Mishap)
+export type Step = { readonly after: Millis } & ({ readonly run: string } | Fault)
 
 export interface FaultWish {
   readonly kinds: readonly FaultKind[]
@@ -202,7 +202,7 @@ function presetAt(reader: Reader, value: Tree | undefined, path: Path): string {
 
 const FIELDS = ['cluster', 'addOns', 'manifests', 'steps', 'faults', 'expect', 'lints', 'runs', 'lasts']
 
-export const MOST_RUNS = 100_000
+export const MAX_RUNS = 100_000
 
 /** Time for what the last step sets going. */
 const AFTERWARDS: Millis = minutes(2)
@@ -223,7 +223,7 @@ function specAt(reader: Reader, value: Tree | undefined): Omit<CheckFile, 'name'
     faults: faultsAt(reader, fields.faults, at('faults')),
     expect,
     lints: lintsAt(reader, fields.lints, at('lints')),
-    runs: countAt(reader, fields.runs, at('runs'), 50, MOST_RUNS),
+    runs: countAt(reader, fields.runs, at('runs'), 50, MAX_RUNS),
     lasts: timeAt(reader, fields.lasts, at('lasts'), stepsTake + AFTERWARDS),
   }
 }

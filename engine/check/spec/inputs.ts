@@ -4,14 +4,14 @@ import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { type CheckFile, isCheck } from './check-file.ts'
 
 /** What a check brings along. */
-export interface Luggage {
+export interface CheckInputs {
   readonly manifests: readonly Manifest[]
   /** Texts by their names, for the home directory: what the check's own command lines speak of. */
   readonly files: Readonly<Record<string, string>>
 }
 
 /** With what is wrong in the files that hold it. */
-export interface ReadLuggage extends Luggage {
+export interface LoadedInputs extends CheckInputs {
   readonly findings: readonly Finding[]
 }
 
@@ -24,7 +24,7 @@ export interface TextFile {
 export type ReadBeside = (path: string) => readonly TextFile[]
 
 /** Manifests out of files, without the checks that are among them. */
-export function manifestsIn(files: readonly TextFile[]): Omit<ReadLuggage, 'files'> {
+export function manifestsIn(files: readonly TextFile[]): Omit<LoadedInputs, 'files'> {
   const read = files.map(({ path, text }) => readManifests(text, path))
   return {
     manifests: read.flatMap(({ manifests }) => manifests.filter(({ object }) => !isCheck(object))),
@@ -41,7 +41,7 @@ const namesIn = ({ steps }: CheckFile): readonly string[] =>
   )
 
 /** `find` gives nothing for a file that is not there: then the cluster's own home directory may have it, or its shell says that there is none. */
-export const filesFor = (check: CheckFile, find: ReadBeside): Luggage['files'] =>
+export const filesFor = (check: CheckFile, find: ReadBeside): CheckInputs['files'] =>
   Object.fromEntries(namesIn(check).flatMap((name) => find(name).map(({ text }) => [name, text] as const)))
 
 interface Beside {
@@ -51,7 +51,7 @@ interface Beside {
   readonly find: ReadBeside
 }
 
-export function luggageFor(check: CheckFile, { neighbours, read, find }: Beside): ReadLuggage {
+export function inputsFor(check: CheckFile, { neighbours, read, find }: Beside): LoadedInputs {
   const files = filesFor(check, find)
   if (check.manifests.length > 0) return { ...manifestsIn(check.manifests.flatMap(read)), files }
   return { manifests: neighbours.filter(({ object }) => !isCheck(object)), findings: [], files }

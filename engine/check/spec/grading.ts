@@ -7,8 +7,8 @@ import { terminalOf, type World } from '../../cluster/world.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import type { Check } from '../exercise.ts'
 import type { Unmet } from '../grade.ts'
-import { type Fate, faresWith } from './each.ts'
-import type { TextFile } from './luggage.ts'
+import { type Fate, runChecksWith } from './each.ts'
+import type { TextFile } from './inputs.ts'
 
 type Finds = Extract<Check, { finds: unknown }>
 
@@ -35,7 +35,7 @@ export function unmetFinding(world: World, { finds, in: name, not = false, runs 
   if (!check || files.length === 0) return { says: 'no-file', facts: { file: check ? name : finds } }
   for (const file of files) {
     const [says, text = ''] =
-      problemWith(faresWith(check, file, { seed: 1, ...(runs !== undefined && { runs }) }), not) ?? []
+      problemWith(runChecksWith(check, file, { seed: 1, ...(runs !== undefined && { runs }) }), not) ?? []
     if (says) return { says, facts: { check: finds, file: file.path, text } }
   }
   return undefined

@@ -1,0 +1,68 @@
+/** The result of one Check: a verdict for each expectation, the findings, and the counterexample if there is one. */
+import type { Shared } from '../../cluster/history.ts'
+import type { Millis } from '../../std/time.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import type { Finding, Place } from '../manifests/finding.ts'
+
+/**
+ * `not reached`: no run tested the expectation. `undecided`: the Check could not start, the search stopped at another error, or the
+ * verdict would rest on something that is not modelled.
+ */
+export type Verdict = 'held' | 'broken' | 'not reached' | 'undecided'
+
+export interface ExpectationResult {
+  readonly name?: string
+  /** The expectation as it was written: `always ready`. */
+  readonly says: string
+  readonly because?: string
+  readonly verdict: Verdict
+  /** Why the verdict is not `held`. */
+  readonly reason?: string
+}
+
+export interface TimelineEntry {
+  /** Time since the manifests became ready. */
+  readonly at: Millis
+  readonly actor: string
+  readonly message: string
+  readonly isViolation?: true
+}
+
+/** The findings contain the same information as text. */
+export interface Counterexample {
+  readonly seed: number
+  /** When the expectation was violated, measured from when the manifests became ready. */
+  readonly at: Millis
+  /** YAML flow mappings. As the `steps` of the Check they reproduce the violation. */
+  readonly steps: readonly string[]
+  readonly timeline: readonly TimelineEntry[]
+  /** How long the expectation stayed violated. If it has not ended, this is how long it was observed. */
+  readonly outage?: { readonly duration: Millis; readonly hasEnded: boolean }
+}
+
+export interface CheckResult {
+  readonly name: string
+  readonly place: Place
+  readonly runs: number
+  readonly expectations: readonly ExpectationResult[]
+  readonly findings: readonly Finding[]
+  readonly assumptions: readonly Assumption[]
+  /** The files whose manifests were linted with the Check's own choice of lints. */
+  readonly linted: readonly string[]
+  readonly counterexample?: Counterexample
+  /** Replays the counterexample in the browser. */
+  readonly shared?: Shared
+}
+
+export const isUnreached = ({ verdict }: ExpectationResult): boolean => verdict === 'not reached'
+
+const VERDICTS: readonly Verdict[] = ['held', 'broken', 'not reached', 'undecided']
+
+/** `Check web: 2 held, 1 not reached; 50 runs` */
+export function summarizeCheck({ name, runs, expectations }: CheckResult): string {
+  const counts = VERDICTS.flatMap((verdict) => {
+    const count = expectations.filter((expectation) => expectation.verdict === verdict).length
+    return count > 0 ? [`${count} ${verdict}`] : []
+  })
+  return `Check ${name}: ${counts.join(', ') || 'invalid'}; ${runs} ${runs === 1 ? 'run' : 'runs'}`
+}
