@@ -93,6 +93,11 @@ export function filesElsewhere({ machines, disks = noFiles }: World, machine: st
 
 export const outsideOf = (desk: Desk): Outside => ({
   dial: dialFrom(desk),
+  connect: (from, host, port) => {
+    const attempt = `${desk.world.happened} ${desk.dialled++}`
+    const to = destinationOf(desk.world, from, host, port, { protocol: 'tcp', attempt })
+    return 'error' in to ? to : undefined
+  },
   resolve: (from, nameserver, query) => askName(desk.world, placeOfPod(desk.world, from), nameserver, query),
   echo: (from, host, protocol) => echoFrom(desk.world, from, host, protocol),
   rules: (machine) => rulesOf(desk.world, machine),

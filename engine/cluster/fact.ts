@@ -6,6 +6,7 @@
 import type { Key } from '../api/object.ts'
 import type { Ask } from '../client/controller.ts'
 import type { MachineFact } from '../machine/fact.ts'
+import type { ImageSettings } from '../machine/runtime/image-settings.ts'
 import type { SchedulerFact } from '../scheduler/fact.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlaneFact } from './control-plane/slice.ts'
@@ -79,7 +80,14 @@ export type FaultFact =
   | { readonly type: 'cloud/touched'; readonly deed: CloudDeed }
   | { readonly type: 'calm/restored' }
 
+/** Sets how container images behave, on all machines. It replaces earlier settings. */
+export interface ImagesFact {
+  readonly type: 'images/configured'
+  readonly settings: ImageSettings
+}
+
 export type Fact =
+  | ImagesFact
   | ControllerFact
   | HttpFact
   | ControlPlaneFact

@@ -44,8 +44,11 @@ function rent(world: World, cloud: Cloud): World {
   const specification = nodes(count + 1)[count]!
   const { name, address } = specification
   const at = atOf(world)
-  const mirror = firstSorted(world.machines)?.[1].mirror ?? []
-  const machine = newMachine({ ...inCloud(specification), mirror }, at.draw)
+  const { mirror = [], imageSettings } = firstSorted(world.machines)?.[1] ?? {}
+  const machine = {
+    ...newMachine({ ...inCloud(specification), mirror }, at.draw),
+    ...(imageSettings && { imageSettings }),
+  }
   const machines = setSorted(cloud.machines, name, rented(name, address, count, at.draw))
   const added = { ...world, machines: setSorted(world.machines, name, machine), cloud: { ...cloud, machines } }
   return later(added, STARTING, { type: 'kubelet/started', machine: name })

@@ -7,6 +7,7 @@ import { part } from '../std/part.ts'
 import { hasSorted } from '../std/sorted.ts'
 import { announce } from './announce.ts'
 import { onAskArrived, onCohortDelivered, onMachineFact, onSchedulerFact } from './components.ts'
+import { configureImages } from './configure-images.ts'
 import { onControllerFact } from './control.ts'
 import type { Fact } from './fact.ts'
 import { onFault } from './faults.ts'
@@ -30,6 +31,8 @@ function happen(world: World, fact: Fact): World {
       return onAskArrived(world, fact)
     case 'control-plane/happened':
       return controlPlane().onControlPlaneEvent(world, fact.event)
+    case 'images/configured':
+      return configureImages(world, fact.settings)
     case 'http/arrived':
       return frontDoor().onHttpFact(world, fact)
     case 'line/entered':

@@ -17,6 +17,7 @@ import type { KeptPod } from './kubelet/resting-pod.ts'
 import { type MachineNetwork, machineNetwork, WIRE } from './network/machine-network.ts'
 import { type Files, noFiles, withText } from './runtime/file-tree.ts'
 import type { RegistryImage } from './runtime/image-content.ts'
+import type { ImageSettings } from './runtime/image-settings.ts'
 import type { ImageOnDisk } from './runtime/image-store.ts'
 
 export interface MachineIdentity {
@@ -64,6 +65,8 @@ export interface Machine {
   readonly pulls: readonly Pull[]
   /** Images that this machine's registries hold beyond the public ones. */
   readonly mirror: readonly RegistryImage[]
+  /** Set by the fact `images/configured`, and the same on all machines. A machine that is added later copies it. */
+  readonly imageSettings?: ImageSettings
   /** By uid; see `recordIn`. */
   readonly pods: Sorted<KeptPod>
   /** What the pods on it have asked for, kept as they come and go. */

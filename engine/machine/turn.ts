@@ -54,6 +54,8 @@ export interface KernelRules {
 
 export interface Outside {
   readonly dial: Dial
+  /** Opens a TCP connection and sends nothing. Undefined if it succeeds. */
+  readonly connect: (from: Parameters<Dial>[0], host: string, port: number) => FetchFailure | undefined
   readonly resolve: Resolve
   readonly echo: AskEcho
   /** What a program has seen that watches the API server. */

@@ -35,7 +35,8 @@ const answeredIn = ({ answered }: Process, since: Millis): number => {
 }
 
 /** Without what requests cost. */
-const steadyMilliCpu = (instance: Process): number => habitOf(instance.program).idle + busyCores(instance) * 1000
+const steadyMilliCpu = (instance: Process): number =>
+  instance.milliCpu ?? habitOf(instance.program).idle + busyCores(instance) * 1000
 
 function useOfProcess(instance: Process, since: Millis): Use {
   const { mebibytes } = habitOf(instance.program)

@@ -1,5 +1,7 @@
 /** Every program there is, by the name images know it by. */
+import type { Container, Pod } from '../../api/types.generated.ts'
 import { part } from '../../std/part.ts'
+import type { ImageSettings, StandIn } from '../runtime/image-settings.ts'
 import { coredns } from './coredns.ts'
 import { nginx } from './nginx.ts'
 import { pause } from './pause.ts'
@@ -20,3 +22,7 @@ function made(name: string): Program {
 }
 
 export const programNamed = (name: string): Program => (known[name] ??= made(name))
+
+/** Undefined if the container runs the model of its image, as it always does on a machine without image settings. */
+export const standInOf = (settings: ImageSettings | undefined, pod: Pod, container: Container): StandIn | undefined =>
+  settings && seldom().standInFor(settings, pod, container)

@@ -128,6 +128,10 @@ export interface ProgramOutput {
   readonly response?: HttpResponse
   /** Memory it now uses, in bytes; left out: as before. */
   readonly memory?: number
+  /** CPU that it now uses; left out: as before. */
+  readonly milliCpu?: number
+  /** The dependency that it cannot reach, or '' if there is none; left out: as before. */
+  readonly unmetNeed?: string
 }
 
 /** `State` is plain data. */

@@ -32,6 +32,8 @@ import {
 import { MYSQL, POSTGRES } from './sql/products.ts'
 import { databaseServer } from './sql/server.ts'
 import { ncat, xbstream, xtrabackup } from './sql/xtrabackup.ts'
+import { standInHook, standInProbe } from './stand-in/exec.ts'
+import { standInServer } from './stand-in/server.ts'
 import { switchableServer } from './switchable-server.ts'
 import {
   bootcamp,
@@ -51,6 +53,7 @@ export { accessLine } from './access-log.ts'
 export { configuredNginx, nginxInstead } from './nginx/instead.ts'
 export { errorPage as nginxError } from './nginx/sites.ts'
 export { standIn } from './small-programs.ts'
+export { standInFor } from './stand-in/choice.ts'
 
 export const SELDOM: Readonly<Record<string, Program>> = {
   ...CLIENTS,
@@ -101,6 +104,9 @@ export const SELDOM: Readonly<Record<string, Program>> = {
   'redis-follower': redisFollower,
   'serve-hostname': serveHostname,
   shell,
+  'stand-in-hook': standInHook,
+  'stand-in-main': standInServer,
+  'stand-in-probe': standInProbe,
   stress,
   'switchable-server': switchableServer,
 } as Readonly<Record<string, Program>>

@@ -73,7 +73,7 @@ interface Review {
   readonly request: { readonly uid: string; readonly kind: { readonly kind: string } }
 }
 
-const answer = (request: HttpRequest): HttpResponse =>
+export const standInResponse = (request: HttpRequest): HttpResponse =>
   isHealthCheck(request) ? healthy() : (reviewed(request) ?? standInAnswer)
 
 export const anyProgram: Program<null> = {
@@ -81,6 +81,6 @@ export const anyProgram: Program<null> = {
   run: (_state, input, host) => {
     if (input.type === 'start') return [null, begin(host)]
     if (input.type === 'signal') return [null, { exit: 0 }]
-    return [null, input.type === 'http' ? { response: answer(input.request) } : {}]
+    return [null, input.type === 'http' ? { response: standInResponse(input.request) } : {}]
   },
 }

@@ -4,6 +4,7 @@
  * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,security_context}.go
  */
 import type { Container } from '../../api/types.generated.ts'
+import { standInOf } from '../images/catalogue.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
 import { readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
@@ -29,7 +30,7 @@ export function configurationProblem(
     const misplaced = subPathProblem(container, variablesOf(inheritance))
     if (misplaced) return configError(misplaced)
   }
-  const problem = userProblem(record, container, image)
+  const problem = userProblem(turn, record, container, image)
   return problem === undefined ? profileProblem(turn, record, container) : configError(problem)
 }
 
@@ -48,15 +49,23 @@ function subPathProblem({ volumeMounts = [] }: Container, variables: ReadonlyMap
   return undefined
 }
 
+/** With stand-ins, only the users of the modelled Docker Official Images are trusted. */
+function isUserKnown({ machine }: Turn, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
+  const settings = machine.imageSettings
+  if (standInOf(settings, pod, container)) return false
+  return settings?.unknownImages !== 'stand-in' || image.repository.includes('/library/')
+}
+
 const DIGITS = /^\d+$/
 
-function userProblem(record: PodRecord, container: Container, image: ImageOnDisk): string | undefined {
+function userProblem(turn: Turn, record: PodRecord, container: Container, image: ImageOnDisk): string | undefined {
   const { metadata, spec } = record.pod
   const mustNotBeRoot = container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot
   if (!mustNotBeRoot) return undefined
   const whose = `(pod: "${metadata.name}_${metadata.namespace}(${metadata.uid})", container: ${container.name})`
   const asked = container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser
   if (asked !== undefined) return asked === 0 ? `container's runAsUser breaks non-root policy ${whose}` : undefined
+  if (!isUserKnown(turn, record, container, image)) return undefined
   const user = (image.content.user ?? '').split(':', 1)[0]!
   if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${whose}`
   if (DIGITS.test(user)) return undefined

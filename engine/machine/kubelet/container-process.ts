@@ -12,7 +12,7 @@ import { hexId } from '../../std/hex-id.ts'
 import { isMissingPart } from '../../std/part.ts'
 import { forgetful } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
-import { programNamed } from '../images/catalogue.ts'
+import { programNamed, standInOf } from '../images/catalogue.ts'
 import {
   type Program,
   type ProgramHost,
@@ -25,7 +25,7 @@ import { isAsked } from '../images/web-server.ts'
 import type { FileTree } from '../runtime/file-tree.ts'
 import type { ImageContent } from '../runtime/image-content.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
-import { type Inheritance, type Process, printed, withTime } from '../runtime/process.ts'
+import { type Inheritance, isStandIn, type Process, printed, withTime } from '../runtime/process.ts'
 import {
   type ContainerRecord,
   containerById,
@@ -35,16 +35,15 @@ import {
   withContainer,
   withProcess,
 } from '../runtime/runtime.ts'
-import { at, type Turn } from '../turn.ts'
+import { at, record as recordEvent, type Turn } from '../turn.ts'
 import { goOnAfterStopping } from './after-stopping.ts'
 import { amountOf } from './amount.ts'
 import { makesSubPaths } from './container-files.ts'
-import { containerNamed, kindOf, RESTARTING_ALL } from './container-kind.ts'
+import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'
-import { executableFor } from './executable.ts'
 import { answerFor } from './local-request.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
-import { willBeNoticed } from './pod-worker.ts'
+import { wake, willBeNoticed } from './pod-worker.ts'
 import { wakeProbes } from './probes.ts'
 import {
   argumentsOf,
@@ -54,6 +53,7 @@ import {
   inheritanceOf,
   keepChanges,
   processOf,
+  programFor,
   treeOf,
 } from './process-context.ts'
 import { processFinished } from './process-finished.ts'
@@ -69,6 +69,7 @@ export function newContainer(turn: Turn, record: PodRecord, container: Container
   const known = statusOfContainer(record.status, container.name)
   const attempt = before ? before.attempt + 1 : attemptAfter(known)
   const { uid, gid, groups } = userOf(pod, container, image.content)
+  const standIn = standInOf(turn.machine.imageSettings, pod, container)
   return {
     id:
       attempt === 0
@@ -91,6 +92,7 @@ export function newContainer(turn: Turn, record: PodRecord, container: Container
     uid,
     gid,
     groups,
+    ...(standIn && { standIn }),
   }
 }
 
@@ -100,7 +102,7 @@ export function startProblem(context: ContainerContext): string | undefined {
   const directory = workingDir && treeOf(context).stat(workingDir)
   if (directory && directory.kind !== 'directory')
     return `error during container init: mkdir ${workingDir}: not a directory`
-  const found = executableFor(argumentsOf(context), context.content, () => treeOf(context))
+  const found = programFor(context, argumentsOf(context), 'main')
   return 'problem' in found ? found.problem : undefined
 }
 
@@ -152,7 +154,7 @@ function remembering({ container, content, running }: ContainerContext, record: 
 /** The container begins like the last one of its template; undefined if there is none, or something is different. */
 export function startLikeLast(context: ContainerContext): PodRecord | undefined {
   const { turn, record, container, content, running } = context
-  const last = lastBirths.get(container)
+  const last = running.standIn ? undefined : lastBirths.get(container)
   if (last?.content !== content || last.inheritance !== inheritanceOf(context)) return undefined
   if (!isFree(record, last.first.ports)) return undefined
   const { id } = running
@@ -160,8 +162,12 @@ export function startLikeLast(context: ContainerContext): PodRecord | undefined 
   return wakeProbes(turn, begun(context, withProcess(record.processes, first)))
 }
 
-const isFree = ({ processes }: PodRecord, ports: readonly number[] = []): boolean =>
-  processes.every((other) => !other.ports.some((port) => ports.includes(port)))
+/** A stand-in's ports are guesses, so they never keep a modelled server from binding. */
+const isBound = ({ processes }: PodRecord, port: number): boolean =>
+  processes.some((other) => other.ports.includes(port) && !isStandIn(other))
+
+const isFree = (record: PodRecord, ports: readonly number[] = []): boolean =>
+  !ports.some((port) => isBound(record, port))
 
 function makeDirectories(tree: FileTree, path: string): void {
   const parts = path.split('/').slice(1)
@@ -223,7 +229,7 @@ export function giveAsking(turn: Turn, record: PodRecord, id: string, input: Pro
     ask: (nameserver, query) =>
       turn.at.outside?.().resolve({ machine: turn.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
     executable: (path) => imageProgram(context.content, path),
-    isListening: (port) => record.processes.some((other) => other.ports.includes(port)),
+    isListening: (port) => isBound(record, port),
     kernel: () => ({ turn, pod: current, container, running }),
   }
   const [state, output] = step(instance, input, host)
@@ -286,6 +292,10 @@ function applied(
     ports: output.listens ?? instance.ports,
     memory: output.memory ?? instance.memory,
   }
+  if (output.milliCpu !== undefined) next = { ...next, milliCpu: output.milliCpu }
+  if (output.unmetNeed !== undefined) next = { ...next, unmetNeed: output.unmetNeed }
+  if (output.unmetNeed && output.unmetNeed !== instance.unmetNeed)
+    reportUnmetNeed(turn, record, instance, output.unmetNeed)
   if (askedTime) next = { ...next, askedTime }
   const exit = killed ? 137 : output.exit
   const wakeAt = exit === undefined ? output.wakeAt : now + DYING
@@ -312,11 +322,31 @@ const imageProgram = ({ executables }: ImageContent, path: string): Program | un
   return own && programNamed(own.program)
 }
 
+/** The Pod's status is computed again when a stand-in gains or loses a dependency. */
+function resumeProcess(turn: Turn, record: PodRecord, { id, unmetNeed }: Process): PodRecord {
+  const next = give(turn, record, id, { type: 'woke' })
+  const hasChanged = !unmetNeed !== !processById(next.processes, id)?.unmetNeed
+  return hasChanged && turn.machine.kubelet.running && next.worker.phase === 'syncing' ? wake(turn, next) : next
+}
+
+function reportUnmetNeed(turn: Turn, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
+  const container = containerNamed(pod, containerById(runtime, instance.container)!.name)!
+  if (container.readinessProbe) return
+  recordEvent(
+    turn,
+    pod,
+    'Warning',
+    'Unhealthy',
+    `Container is not ready: ${unmetNeed}`,
+    fieldPathOf(pod, container.name),
+  )
+}
+
 /** The time a process waited for has come, or its end is due. */
 export function onProcessWoke(turn: Turn, record: PodRecord, id: string, when: Millis): PodRecord {
   const instance = processById(record.processes, id)
   if (instance?.wakeAt !== when) return record
-  if (instance.exiting === undefined) return give(turn, record, id, { type: 'woke' })
+  if (instance.exiting === undefined) return resumeProcess(turn, record, instance)
   const container = containerById(record.runtime, instance.container)
   if (instance.purpose.is !== 'main') return processFinished(turn, record, instance)
   if (container?.state !== 'running') return record
@@ -372,7 +402,7 @@ export function execute(
   const container = containerNamed(record.pod, running.name)
   if (!container) return { problem: 'container not found' }
   const context = contextOf(turn, record, container, running)
-  const found = executableFor(argv, context.content, () => treeOf(context))
+  const found = programFor(context, argv, purpose.is)
   if ('problem' in found) return { problem: found.problem }
   const instance = processOf(context, argv, id, purpose)
   const begun = { ...record, processes: withProcess(record.processes, instance) }

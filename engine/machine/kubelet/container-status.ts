@@ -20,6 +20,7 @@ import {
 } from './container-kind.ts'
 import type { Failure, PodRecord } from './pod-record.ts'
 import { isReady, isStarted } from './probe-worker.ts'
+import { unmetNeedOf } from './unmet-needs.ts'
 
 const NO_STATE: ContainerState = {}
 
@@ -155,7 +156,8 @@ function statusOf(
   const waiting = initContainersOf(pod).length > 0 ? INITIALIZING : CREATING
   const latest = latestContainer(seen, container.name)
   const had = record.had[container.name]
-  if (latest && !isInit && !had && isPlain(container, latest, old)) return firstRun(container, latest)
+  if (latest && !isInit && !had && !latest.standIn?.rule?.needs && isPlain(container, latest, old))
+    return firstRun(container, latest)
   const previous = seen.containers.find((other) => other.name === container.name && other !== latest)
   const status = latest
     ? seenStatus(container, latest, previous, old, waiting, had)
@@ -192,14 +194,19 @@ function firstRun(container: Container, latest: ContainerRecord): ContainerStatu
   return status
 }
 
+/** With a readiness probe, an unmet need fails the probe instead, so that its thresholds apply. */
+const isHeldBack = (record: PodRecord, { name, readinessProbe }: Container): boolean =>
+  !readinessProbe && unmetNeedOf(record, name) !== ''
+
 /** Started and ready, as far as the probes say. */
-function beProbed(status: StatusDraft, { probes }: PodRecord, container: Container, isInit: boolean): void {
+function beProbed(status: StatusDraft, record: PodRecord, container: Container, isInit: boolean): void {
+  const { probes } = record
   const { state, containerID } = status
   status.started = state?.running !== undefined && isStarted(probes, container, containerID)
   status.ready =
     isInit && !isSidecar(container)
       ? state?.terminated?.exitCode === 0
-      : status.started && isReady(probes, container, containerID)
+      : status.started && isReady(probes, container, containerID) && !isHeldBack(record, container)
 }
 
 const byName = (statuses: readonly ContainerStatus[] | undefined, name: string): ContainerStatus | undefined =>

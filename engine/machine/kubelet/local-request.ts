@@ -3,19 +3,22 @@
  * has found its way here. The server is a program; what the request changes in it stays changed.
  */
 import type { FetchFailure, HttpRequest, HttpResponse } from '../images/program.ts'
-import type { Process } from '../runtime/process.ts'
+import { isStandIn, type Process } from '../runtime/process.ts'
 import { containerById, readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
 import { giveAsking } from './container-process.ts'
 import type { PodRecord } from './pod-record.ts'
 
-/** The process of a pod that serves a port. */
+/** The process of a pod that serves a port. A modelled server takes precedence over a stand-in. */
 export function listenerOn(record: PodRecord, port: number): Process | undefined {
+  let standIn: Process | undefined
   for (const instance of record.processes) {
     if (!instance.ports.includes(port) || instance.exiting !== undefined) continue
-    if (containerById(record.runtime, instance.container)?.state === 'running') return instance
+    if (containerById(record.runtime, instance.container)?.state !== 'running') continue
+    if (!isStandIn(instance)) return instance
+    standIn ??= instance
   }
-  return undefined
+  return standIn
 }
 
 export interface Answered {

@@ -35,6 +35,7 @@ import {
   probeOf,
 } from './probe-worker.ts'
 import { tellStatus } from './tell-status.ts'
+import { unmetNeedOf } from './unmet-needs.ts'
 
 interface Probed {
   readonly container: Container
@@ -170,6 +171,8 @@ export interface Asked {
 function ask(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): PodRecord {
   const running = runningContainer(record, container.name)
   if (!running) return record
+  const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
+  if (unmetNeed) return digest(turn, record, container, kind, failure(unmetNeed), false)
   const asked = probe.exec
     ? seldom().askByCommand(turn, record, running, kind, probe)
     : probe.httpGet

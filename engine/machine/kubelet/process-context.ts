@@ -14,7 +14,7 @@ import type { Turn } from '../turn.ts'
 import { type ContainerTree, containerTree, keepFiles } from './container-files.ts'
 import { homeOf } from './container-user.ts'
 import { containerEnvironment, expand, isMissing, processEnvironment, variablesOf } from './environment.ts'
-import { executableFor } from './executable.ts'
+import { type Executable, executableFor } from './executable.ts'
 import { hostnameOf } from './host-names.ts'
 import type { PodRecord } from './pod-record.ts'
 import { servicesAround } from './service-environment.ts'
@@ -125,6 +125,16 @@ export function argumentsOf(context: ContainerContext): readonly string[] {
   return [...(content.entrypoint ?? []), ...(args ?? content.command ?? [])]
 }
 
+/** In a stand-in container only `kubectl exec` runs the command that was asked for. */
+export const programFor = (
+  context: ContainerContext,
+  argv: readonly string[],
+  purpose: Process['purpose']['is'],
+): Executable =>
+  context.running.standIn && purpose !== 'session'
+    ? { program: `stand-in-${purpose}` }
+    : executableFor(argv, context.content, () => treeOf(context))
+
 const NO_PORTS: readonly number[] = []
 
 export function processOf(
@@ -134,7 +144,7 @@ export function processOf(
   purpose: Process['purpose'],
 ): Process {
   const { container, content, running } = context
-  const found = executableFor(argv, content, () => treeOf(context))
+  const found = programFor(context, argv, purpose.is)
   const program = 'program' in found ? found.program : 'shell'
   return {
     id,

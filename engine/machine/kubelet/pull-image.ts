@@ -5,15 +5,16 @@
  * Upstream: pkg/kubelet/images/image_manager.go
  * Left out: checking whether a pod may use an image that another pod's credentials fetched, parallel pulls.
  */
-import type { Container } from '../../api/types.generated.ts'
+import type { Container, Pod } from '../../api/types.generated.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
+import { standInOf } from '../images/catalogue.ts'
 import { nodeChanged } from '../node.ts'
 import { type ImageReference, isBadReference, parseImage } from '../runtime/image-reference.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../runtime/image-store.ts'
-import { fetchImage, pullTime } from '../runtime/registry.ts'
+import { type Fetched, fetchConfigured, fetchImage, pullTime } from '../runtime/registry.ts'
 import type { Pull } from '../slice.ts'
 import { after, around, keepRecord, record as recordEvent, recordOf, type Turn } from '../turn.ts'
 import { nextBackOff, timeLeft } from './back-off.ts'
@@ -49,6 +50,7 @@ export function ensureImage(turn: Turn, record: PodRecord, container: Container)
     return { is: 'failed', record, failure: { reason: 'InvalidImageName', message } }
   }
   const policy = container.imagePullPolicy ?? 'IfNotPresent'
+  if (policy === 'Never') preload(turn, record.pod, reference, container)
   const present = imageOnDisk(turn.machine.images, reference)
   if (present && policy !== 'Always') {
     say('Normal', 'Pulled', alreadyHere(image))
@@ -60,6 +62,15 @@ export function ensureImage(turn: Turn, record: PodRecord, container: Container)
     return { is: 'failed', record, failure: { reason: 'ErrImageNeverPull', message } }
   }
   return pull(turn, record, container, image, say)
+}
+
+/** With stand-ins, an image that must not be pulled is taken to be on the node. */
+function preload(turn: Turn, pod: Pod, reference: ImageReference, container: Container): void {
+  const { machine } = turn
+  if (machine.imageSettings?.unknownImages !== 'stand-in' && !standInOf(machine.imageSettings, pod, container)) return
+  const fetched = fetchConfigured(reference, machine, container)
+  if (fetched && 'image' in fetched && !imageOnDisk(machine.images, reference))
+    turn.machine = { ...machine, images: withImage(machine.images, fetched.image, reference.name) }
 }
 
 function pull(turn: Turn, record: PodRecord, container: Container, image: string, say: Say): ImageAnswer {
@@ -92,6 +103,15 @@ const CHECKING: Millis = 20
 const credentialsOf = (turn: Turn, asker: PodRecord | undefined, reference: ImageReference) =>
   asker?.pod.spec.imagePullSecrets && seldom().pullCredentials(turn, asker.pod, reference)
 
+function fetchFor(turn: Turn, asker: PodRecord | undefined, { image, container }: Pull): Fetched {
+  const reference = parseImage(image) as ImageReference
+  const { mirror, identity } = turn.machine
+  return (
+    fetchConfigured(reference, turn.machine, { name: container }) ??
+    fetchImage(reference, mirror, credentialsOf(turn, asker, reference), identity.nameserver)
+  )
+}
+
 /** Begins with the first in line, unless it has been begun. `record`: the pod that just asked, if any. */
 function fetchNext(turn: Turn, record?: PodRecord): void {
   const { pulls } = turn.machine
@@ -100,9 +120,8 @@ function fetchNext(turn: Turn, record?: PodRecord): void {
   turn.machine = { ...turn.machine, pulls: replaced(pulls, 0, { ...first, startedAt: turn.at.now }) }
   const asker = record?.pod.metadata.uid === first.pod ? record : recordOf(turn, first.pod)
   const reference = parseImage(first.image) as ImageReference
-  const credentials = credentialsOf(turn, asker, reference)
-  const { mirror, identity, images } = turn.machine
-  const fetched = fetchImage(reference, mirror, credentials, identity.nameserver)
+  const { images } = turn.machine
+  const fetched = fetchFor(turn, asker, first)
   const purpose = ['pull', first.image, first.pod, turn.at.now] as const
   if ('problem' in fetched) {
     const delay = around(turn, REFUSING, ...purpose)
@@ -126,14 +145,13 @@ export function onImagePulled(turn: Turn, image: string): void {
   if (!first) return
   const reference = parseImage(image) as ImageReference
   const record = recordOf(turn, first.pod)
-  const credentials = credentialsOf(turn, record, reference)
-  const fetched = fetchImage(reference, turn.machine.mirror, credentials, turn.machine.identity.nameserver)
+  const fetched = fetchFor(turn, record, first)
   if ('image' in fetched) {
     const images = withImage(turn.machine.images, fetched.image, reference.name)
     if (images !== turn.machine.images) turn.machine = { ...turn.machine, images }
     nodeChanged(turn)
     if (record) keepRecord(turn, arrived(turn, record, first, imageOnDisk(turn.machine.images, reference)!))
-  }
+  } else if (record) pullFailed(turn, record, first, fetched.problem)
   fetchNext(turn)
 }
 
@@ -146,15 +164,17 @@ function arrived(turn: Turn, record: PodRecord, first: Pull, image: ImageOnDisk)
   return imageArrived(turn, pullBackOff === record.pullBackOff ? record : { ...record, pullBackOff }, image)
 }
 
+function pullFailed(turn: Turn, record: PodRecord, { image, container }: Pull, message: string): void {
+  sayAbout(turn, record, container)('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
+  const before = record.pullBackOff[image]
+  const entry = { ...nextBackOff(before, before?.updatedAt ?? turn.at.now, turn.at.now), cause: message }
+  const held = { ...record, pullBackOff: withEntry(record.pullBackOff, image, entry) }
+  keepRecord(turn, imageFailed(turn, held, { reason: 'ErrImagePull', message }))
+}
+
 export function onPullFailed(turn: Turn, image: string, message: string): void {
   const first = takeFirst(turn, image)
   const record = first && recordOf(turn, first.pod)
-  if (first && record) {
-    sayAbout(turn, record, first.container)('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
-    const before = record.pullBackOff[image]
-    const entry = { ...nextBackOff(before, before?.updatedAt ?? turn.at.now, turn.at.now), cause: message }
-    const held = { ...record, pullBackOff: withEntry(record.pullBackOff, image, entry) }
-    keepRecord(turn, imageFailed(turn, held, { reason: 'ErrImagePull', message }))
-  }
+  if (first && record) pullFailed(turn, record, first, message)
   fetchNext(turn)
 }

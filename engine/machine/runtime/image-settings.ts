@@ -7,6 +7,8 @@ import type { Millis } from '../../std/time.ts'
 export interface ImageRule {
   /** An image reference in which `*` matches any characters: `ghcr.io/acme/web:*`. */
   readonly match: string
+  /** Restricts the rule to containers of this name. */
+  readonly container?: string
   readonly pull?: 'fails'
   /** Time until the container listens and its probes pass. */
   readonly startup?: Millis
@@ -26,4 +28,9 @@ export interface ImageSettings {
   readonly unknownImages: 'stand-in' | 'fail'
   /** The first rule that matches applies. */
   readonly rules: readonly ImageRule[]
+}
+
+/** Marks a container that runs as the generic stand-in. */
+export interface StandIn {
+  readonly rule?: ImageRule
 }

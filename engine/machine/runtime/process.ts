@@ -37,6 +37,10 @@ export interface Process {
   readonly wakeAt?: Millis
   readonly ports: readonly number[]
   readonly memory: number
+  /** CPU use without requests, if the program reports it. */
+  readonly milliCpu?: number
+  /** Why a stand-in is not ready: the dependency that it cannot reach. */
+  readonly unmetNeed?: string
   /** Printed so far; the container's log, for its first process. */
   readonly output: Output
   /** What it does depends on what time it is. */
@@ -91,3 +95,5 @@ export const textOf = (output: Output, stream?: 'stdout' | 'stderr'): string => 
   for (const piece of output.pieces) if (!stream || piece.stream === stream) text += piece.text
   return text
 }
+
+export const isStandIn = ({ program }: Process): boolean => program === 'stand-in-main'

@@ -11,6 +11,8 @@ import type { Millis } from '../../std/time.ts'
 import { everydayImages } from './everyday-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'
+import type { ImageSettings } from './image-settings.ts'
+import type { ImageUse } from './resolve-image.ts'
 
 const seldom = part<typeof import('./seldom.ts')>('images')
 
@@ -69,4 +71,17 @@ export function fetchImage(
   if (image && mayFetch(image, credentials)) return { image }
   if (image) return seldom().refusal(reference, credentials)
   return isRepository ? seldom().notFound(reference) : seldom().unknown(reference, nameserver)
+}
+
+/** What the image settings make of a pull. Undefined if the registries decide. */
+export function fetchConfigured(
+  reference: ImageReference,
+  { mirror, imageSettings }: { readonly mirror: readonly RegistryImage[]; readonly imageSettings?: ImageSettings },
+  use: ImageUse | undefined,
+): Fetched | undefined {
+  if (!imageSettings) return undefined
+  const resolved = seldom().resolveImage(reference, imageSettings, use)
+  if (resolved.is === 'unavailable') return resolved.cause === 'rule' ? seldom().notFound(reference) : undefined
+  const isMirrored = mirror.some(({ repository }) => repository === reference.repository)
+  return isMirrored && resolved.is !== 'described' ? undefined : { image: resolved.image }
 }

@@ -10,6 +10,7 @@ import { FIRST_CONTAINER } from '../../kinds/core/pod/own-names.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import type { SignalName } from '../images/program.ts'
+import type { StandIn } from './image-settings.ts'
 import type { Process } from './process.ts'
 
 export interface Sandbox {
@@ -44,6 +45,7 @@ export interface ContainerRecord {
   readonly uid: number
   readonly gid: number
   readonly groups: readonly number[]
+  readonly standIn?: StandIn
 }
 
 export interface PodRuntime {

@@ -1,0 +1,63 @@
+/** Lists the images of the input that run as stand-ins. */
+import type { Container, Pod } from '../../api/types.generated.ts'
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { isList, isMap, treeAt } from '../../std/tree.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { classifyImage } from './classify.ts'
+
+const TEMPLATE_PATHS: Readonly<Record<string, readonly string[]>> = {
+  CronJob: ['spec', 'jobTemplate', 'spec', 'template'],
+  DaemonSet: ['spec', 'template'],
+  Deployment: ['spec', 'template'],
+  Job: ['spec', 'template'],
+  Pod: [],
+  ReplicaSet: ['spec', 'template'],
+  ReplicationController: ['spec', 'template'],
+  StatefulSet: ['spec', 'template'],
+}
+
+interface ContainerInManifest {
+  readonly pod: Pod
+  readonly container: Container
+  readonly path: readonly string[]
+}
+
+/** The manifest has not been validated, so anything may be missing or of the wrong type. */
+function containersIn({ object }: Manifest): readonly ContainerInManifest[] {
+  const kind = String(object.kind)
+  if (!Object.hasOwn(TEMPLATE_PATHS, kind)) return []
+  const template = TEMPLATE_PATHS[kind]!
+  const pod = treeAt(object, ...template) as unknown as Pod
+  return ['initContainers', 'containers'].flatMap((field) => {
+    const list = treeAt(object, ...template, 'spec', field)
+    return (isList(list) ? list : []).flatMap((container, index) =>
+      isMap(container) && typeof container.image === 'string'
+        ? { pod, container: container as unknown as Container, path: [...template, 'spec', field, String(index)] }
+        : [],
+    )
+  })
+}
+
+const STAND_IN = 'runs as a stand-in that starts at once, listens on its ports and passes its probes'
+const PRELOADED = 'is already on every node, because its imagePullPolicy is Never'
+
+function messagesFor({ container }: ContainerInManifest, settings: ImageSettings): readonly string[] {
+  const { is } = classifyImage(container.image!, settings, container)
+  if (settings.unknownImages === 'fail' || is === 'described' || is === 'unavailable') return []
+  return [...(is === 'stand-in' ? [STAND_IN] : []), ...(container.imagePullPolicy === 'Never' ? [PRELOADED] : [])]
+}
+
+/** One assumption for each image and message, at the first place that uses the image. */
+export function imageAssumptions(manifests: readonly Manifest[], settings: ImageSettings): Assumption[] {
+  const found = new Map<string, Assumption>()
+  for (const manifest of manifests)
+    for (const use of containersIn(manifest))
+      for (const message of messagesFor(use, settings)) {
+        const subject = use.container.image!
+        const key = `${subject} ${message}`
+        if (found.has(key)) continue
+        found.set(key, { topic: 'images', subject, message, place: manifest.placeOf([...use.path, 'image']) })
+      }
+  return [...found.values()]
+}

@@ -1,0 +1,66 @@
+/** Tells what happens to an image under given `ImageSettings`, without simulating anything. */
+import { editDistance } from '../../kubectl/suggest.ts'
+import { type ImageReference, isBadReference, parseImage } from '../../machine/runtime/image-reference.ts'
+import type { ImageRule, ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { OFFICIAL_NAMES } from '../../machine/runtime/official-names.ts'
+import { bareNameOf, type ImageUse, resolveImage, type Unavailability } from '../../machine/runtime/resolve-image.ts'
+
+export type ImageClass =
+  | { readonly is: 'modelled' }
+  | { readonly is: 'stand-in' }
+  | { readonly is: 'described'; readonly rule: ImageRule }
+  | {
+      readonly is: 'unavailable'
+      /** A clause that follows "cannot be pulled: ". */
+      readonly reason: string
+      /** A whole image reference. */
+      readonly didYouMean?: string
+      /** What the user can do, as a sentence. It includes `didYouMean`. */
+      readonly fix: string
+    }
+
+const ALIASES: Readonly<Record<string, string>> = {
+  apache: 'httpd',
+  go: 'golang',
+  mongodb: 'mongo',
+  nodejs: 'node',
+  postgresql: 'postgres',
+}
+
+function closestOfficialName(name: string): string | undefined {
+  if (Object.hasOwn(ALIASES, name)) return ALIASES[name]
+  const within = (distance: number) => OFFICIAL_NAMES.find((official) => editDistance(name, official) <= distance)
+  return name.length < 4 ? undefined : (within(1) ?? (name.length > 4 ? within(2) : undefined))
+}
+
+const DESCRIBE = 'describe it under `images` in kubefold.yaml'
+
+function unknownName(image: string, name: string): ImageClass {
+  const reason = `"${name}" has no registry or owner, and Docker Hub has no official image of that name`
+  const closest = closestOfficialName(name)
+  const otherwise = `If it is your own image, add its registry, set imagePullPolicy: Never, or ${DESCRIBE}.`
+  if (!closest) return { is: 'unavailable', reason, fix: otherwise }
+  const didYouMean = image.replace(/[^/:@]+(?=(?:[:@][^/]*)?$)/, closest)
+  return { is: 'unavailable', reason, didYouMean, fix: `Did you mean "${didYouMean}"? ${otherwise}` }
+}
+
+function unavailable(image: string, reference: ImageReference, cause: Unavailability, rule?: ImageRule): ImageClass {
+  const name = bareNameOf(reference) ?? reference.repository
+  if (cause === 'unknown-name') return unknownName(image, name)
+  const [reason, fix] = {
+    rule: [`the image rule "${rule?.match}" has \`pull: fails\``, 'Use another image, or change the rule.'],
+    'unknown-tag': [`${name} has no tag "${reference.tag}"`, `Correct the tag. If it does exist, ${DESCRIBE}.`],
+    'not-modelled': ['kubefold has no model of it, and stand-ins are turned off', `To run it, ${DESCRIBE}.`],
+  }[cause] as [string, string]
+  return { is: 'unavailable', reason, fix }
+}
+
+/** `use` is the container, or its `name` and `imagePullPolicy`. */
+export function classifyImage(image: string, settings: ImageSettings, use?: ImageUse): ImageClass {
+  const reference = parseImage(image)
+  if (isBadReference(reference))
+    return { is: 'unavailable', reason: reference.problem, fix: 'Write it as [REGISTRY/]NAME[:TAG][@DIGEST].' }
+  const resolved = resolveImage(reference, settings, use)
+  if (resolved.is === 'unavailable') return unavailable(image, reference, resolved.cause, resolved.rule)
+  return resolved.is === 'described' ? { is: 'described', rule: resolved.rule } : { is: resolved.is }
+}

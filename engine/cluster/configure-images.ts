@@ -1,0 +1,10 @@
+/** Handles `images/configured`. Containers that are already running keep their behavior until they restart. */
+import type { ImageSettings } from '../machine/runtime/image-settings.ts'
+import { sortedValues } from '../std/sorted.ts'
+import { type World, withMachine } from './world.ts'
+
+export const configureImages = (world: World, imageSettings: ImageSettings): World =>
+  sortedValues(world.machines).reduce(
+    (next, machine) => withMachine(next, machine.name, { ...machine, imageSettings }),
+    world,
+  )

@@ -1,0 +1,16 @@
+/** Decides whether a container runs as the generic stand-in or as the model of its image. */
+import type { Container, Pod } from '../../../api/types.generated.ts'
+import { isBadReference, parseImage } from '../../runtime/image-reference.ts'
+import type { ImageSettings, StandIn } from '../../runtime/image-settings.ts'
+import { resolveImage } from '../../runtime/resolve-image.ts'
+
+const UNDESCRIBED: StandIn = {}
+
+/** Undefined if the model runs. */
+export function standInFor(settings: ImageSettings, _pod: Pod, container: Container): StandIn | undefined {
+  const reference = parseImage(container.image ?? '')
+  if (isBadReference(reference)) return undefined
+  const resolved = resolveImage(reference, settings, container)
+  if (resolved.is === 'described') return { rule: resolved.rule }
+  return resolved.is === 'stand-in' ? UNDESCRIBED : undefined
+}

@@ -1,0 +1,45 @@
+/**
+ * Decides whether a tag of a Docker Official Image may exist. The table of versions ages, so only tags far from every known one are refused.
+ *
+ * Upstream: github.com/docker-library/official-images
+ */
+import { OFFICIAL_VERSIONS } from './official-versions.ts'
+
+/** Words that tags of these images contain, without their digits. */
+const WORDS: ReadonlySet<string> = new Set(
+  `a alpha alpine apache b beta bionic bookworm bullseye buster centos cli community core corretto current debian duke ea edge enterprise
+experimental fastcgi focal forky fpm glibc jammy jdk jessie jre latest linux lts m mainline management musl noble oldstable openjdk oracle
+oraclelinux otel perl php rc resolute rolling scratch sid slim stable standalone stretch temurin testing threaded trixie trusty u ubi ubuntu
+uclibc unstable v xenial zts`.split(/\s+/),
+)
+
+const isKnownWord = (word: string): boolean => WORDS.has(word)
+
+const numbersOf = (version: string): readonly number[] => version.split(/[.:]/).map(Number)
+
+/** How far past the newest known release a major, minor and patch number may lie. */
+const HEADROOM = [3, 12, 30] as const
+
+/** Compares each number with the highest one among the known versions that share the numbers before it. */
+function isPlausibleVersion(asked: readonly number[], versions: string): boolean {
+  let known = versions.split(' ').map(numbersOf)
+  for (const [position, headroom] of HEADROOM.entries()) {
+    const number = asked[position]
+    const seen = known.flatMap((version) => version[position] ?? [])
+    if (number === undefined || seen.length === 0) return true
+    if (number > Math.max(...seen) + headroom) return false
+    known = known.filter((version) => version[position] === number)
+  }
+  return true
+}
+
+/** Tags that are dates, or years and months. */
+const DATE = /^20\d\d(?:\d{4})?(?!\d)/
+
+export function isPlausibleTag(name: string, tag: string): boolean {
+  if (!Object.hasOwn(OFFICIAL_VERSIONS, name)) return true
+  if (!(tag.match(/[a-z]+/gi) ?? []).every(isKnownWord)) return false
+  const version = DATE.test(tag) ? undefined : /^v?(\d+(?:\.\d+)*)/.exec(tag)?.[1]
+  const versions = OFFICIAL_VERSIONS[name as keyof typeof OFFICIAL_VERSIONS]
+  return version === undefined || isPlausibleVersion(numbersOf(version), versions)
+}

@@ -1,0 +1,102 @@
+/** Decides what an image reference stands for under `ImageSettings`: a model, a stand-in, or nothing that can be pulled. */
+import { remembered } from '../../std/remembered.ts'
+import { everydayImages, imageOf, type Known } from './everyday-images.ts'
+import type { RegistryImage } from './image-content.ts'
+import type { ImageReference } from './image-reference.ts'
+import { ruleFor } from './image-rules.ts'
+import type { ImageRule, ImageSettings } from './image-settings.ts'
+import { OFFICIAL_NAMES } from './official-names.ts'
+import { isPlausibleTag } from './plausible-tags.ts'
+import { publicImages } from './public-images.ts'
+
+export type Unavailability = 'rule' | 'unknown-tag' | 'unknown-name' | 'not-modelled'
+
+export type ResolvedImage =
+  | { readonly is: 'modelled' | 'stand-in'; readonly image: RegistryImage }
+  | { readonly is: 'described'; readonly image: RegistryImage; readonly rule: ImageRule }
+  | { readonly is: 'unavailable'; readonly cause: Unavailability; readonly rule?: ImageRule }
+
+/** The shell and the tools are for `kubectl exec`. */
+const STAND_IN: Omit<Known, 'tags'> = {
+  entrypoint: ['/entrypoint'],
+  otherwise: 'stand-in',
+  user: '1000',
+  shell: true,
+  tools: ['bash', 'curl'],
+  megabytes: 10,
+}
+
+function standInImage({ repository, tag = 'latest', digest }: ImageReference): RegistryImage {
+  const image = imageOf(repository, { ...STAND_IN, tags: [tag] })
+  return digest === undefined ? image : { ...image, digest }
+}
+
+function catalogued(reference: ImageReference): RegistryImage | undefined {
+  const { repository, tag = 'latest', digest } = reference
+  const isMeant = (image: RegistryImage) => (digest === undefined ? image.tags.includes(tag) : image.digest === digest)
+  return everydayImages(repository)?.find(isMeant) ?? publicImages(reference)?.find(isMeant)
+}
+
+/** `redis` for `docker.io/library/redis`; undefined for an image that has an owner or another registry. */
+export const bareNameOf = ({ repository }: ImageReference): string | undefined =>
+  /^docker\.io\/library\/([^/]+)$/.exec(repository)?.[1]
+
+/** The model of the closest known tag, under the tag and digest that were asked for. */
+function closestModel(reference: ImageReference): RegistryImage | undefined {
+  const { tag = 'latest', digest } = reference
+  const tagged = (one: string) => catalogued({ ...reference, tag: one, digest: undefined })
+  const model = tagged(tag) ?? tagged(tag.includes('alpine') ? 'alpine' : 'latest')
+  return model && { ...model, tags: [tag], digest: digest ?? standInImage(reference).digest }
+}
+
+/** Programs that only keep a container running or hold one port open. */
+const PLACEHOLDER = /^(?:stand-in \d+|agent|mongo|rabbitmq|memcached)$/
+
+function isPlaceholder({ repository, executables, otherwise }: RegistryImage): boolean {
+  if (repository.startsWith('docker.io/kubefold/')) return false
+  return executables ? PLACEHOLDER.test(executables[0]?.program ?? '') : otherwise !== undefined
+}
+
+/** Repositories of which every tag is known. */
+const COMPLETE = /^docker\.io\/kubefold\/|\/(?:hello-app|kubernetes-bootcamp)$/
+
+const classified = (image: RegistryImage): ResolvedImage => ({
+  is: isPlaceholder(image) ? 'stand-in' : 'modelled',
+  image,
+})
+
+const withStandIns = remembered((reference: ImageReference): ResolvedImage => {
+  const known = catalogued(reference)
+  if (known) return classified(known)
+  const { repository, tag, digest } = reference
+  const name = bareNameOf(reference)
+  if (name === undefined)
+    return digest === undefined && COMPLETE.test(repository) && publicImages(reference)
+      ? { is: 'unavailable', cause: 'unknown-tag' }
+      : { is: 'stand-in', image: standInImage(reference) }
+  if (!OFFICIAL_NAMES.includes(name)) return { is: 'unavailable', cause: 'unknown-name' }
+  if (digest === undefined && !isPlausibleTag(name, tag!)) return { is: 'unavailable', cause: 'unknown-tag' }
+  return classified(closestModel(reference) ?? standInImage(reference))
+})
+
+const fallbackImage = remembered(standInImage)
+
+export interface ImageUse {
+  readonly name?: string
+  readonly imagePullPolicy?: string
+}
+
+/** With `imagePullPolicy: Never` the image is taken to be on the node already, whatever its name. */
+export function resolveImage(reference: ImageReference, settings: ImageSettings, use: ImageUse = {}): ResolvedImage {
+  const rule = ruleFor(settings, reference, use.name)
+  if (rule?.pull === 'fails') return { is: 'unavailable', cause: 'rule', rule }
+  const resolved = withStandIns(reference)
+  if (rule) return { is: 'described', rule, image: 'image' in resolved ? resolved.image : fallbackImage(reference) }
+  if (settings.unknownImages === 'fail') {
+    const image = catalogued(reference)
+    if (image) return { is: 'modelled', image }
+    return resolved.is === 'unavailable' ? resolved : { is: 'unavailable', cause: 'not-modelled' }
+  }
+  const isLocal = resolved.is === 'unavailable' && use.imagePullPolicy === 'Never'
+  return isLocal ? { is: 'stand-in', image: fallbackImage(reference) } : resolved
+}
