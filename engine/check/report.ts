@@ -31,6 +31,8 @@ export interface ApplicationResult {
 export interface Report {
   /** How many files were read. */
   readonly files: number
+  /** `--nodes`, which the JSON reports if no application has a cluster. */
+  readonly nodes?: number
   readonly seed: number
   readonly timeout: Millis
   readonly isStatic: boolean

@@ -1,0 +1,67 @@
+/** The lines of a file around a finding, without the values of Secrets. */
+import type { Place } from '../../../engine/check/manifests/finding.ts'
+import { printable } from './printable.ts'
+import type { Paint, Tone } from './style.ts'
+
+const LINES_BEFORE = 2
+const LINES_AFTER = 1
+const MAX_WIDTH = 120
+
+const isSeparator = (line: string): boolean => /^---(\s|$)/.test(line)
+
+/** The range of the YAML document that contains the line at `index`. */
+function documentAround(lines: readonly string[], index: number): readonly [start: number, end: number] {
+  let [start, end] = [index, index + 1]
+  while (start > 0 && !isSeparator(lines[start - 1]!)) start--
+  while (end < lines.length && !isSeparator(lines[end]!)) end++
+  return [start, end]
+}
+
+/** Judged by the text, because the document may be a template or invalid YAML. References to Secrets have no data. */
+const holdsSecret = (document: string): boolean =>
+  /\bkind["']?\s*:?\s*["']?Secret(List)?\b|\bstringData\b|\bsecretGenerator\b/i.test(document) &&
+  /\b(data|stringData|literals)\b|^kind:\s*["']?Secret/im.test(document)
+
+const CREDENTIAL = /(?:password|passwd|secret|token|credentials?|(?:api|access|private|secret)[_-]?key)/.source
+const CREDENTIAL_FIELD = new RegExp(`(${CREDENTIAL}["']?(?::\\s+|:(?=")|=))(?!(?:true|false)\\b|[{|>\\s]).+`, 'i')
+const CREDENTIAL_NAME = new RegExp(`\\bname["']?:\\s*["']?[\\w.-]*${CREDENTIAL}`, 'i')
+
+/** Hides what looks like a credential outside a Secret: in a field, an environment variable or a URL. */
+function masked(lines: readonly string[], index: number): string {
+  const line = lines[index]!.replace(/(:\/\/[^\s:/@]*:)[^\s@]+@/g, '$1***@').replace(CREDENTIAL_FIELD, '$1***')
+  const nameLine = /^\s*- /.test(line) ? (/^\s*- value/.test(line) ? lines[index + 1] : '') : lines[index - 1]
+  return CREDENTIAL_NAME.test(`${nameLine}\n${line}`) ? line.replace(/(\bvalue["']?:\s*)\S.*/, '$1***') : line
+}
+
+/** The part of a line that is shown, if the first `offset` characters are scrolled out of view. */
+function clipped(line: string, offset: number): string {
+  const shown = line.slice(offset, offset + MAX_WIDTH)
+  return `${offset > 0 && shown ? '…' : ''}${printable(shown)}${line.length > offset + MAX_WIDTH ? '…' : ''}`.trimEnd()
+}
+
+/** Carets under the key or value that starts at `column`. */
+function marker(line: string, column: number, offset: number): readonly [indent: string, carets: string] {
+  const token = /^(?:"[^"]*"|'[^']*'|[^\s,{}[\]]+?(?=:?(?:[\s,{}[\]]|$)))/.exec(line.slice(column, offset + MAX_WIDTH))
+  const indent = printable(line.slice(offset, column)).length + (offset > 0 ? 1 : 0)
+  return [' '.repeat(indent), '^'.repeat(printable(token?.[0] ?? '^').length)]
+}
+
+/** Empty if the line does not exist, or if its document holds a Secret. */
+export function codeFrame(lines: readonly string[], place: Place, tone: Tone, paint: Paint): readonly string[] {
+  const index = place.line - 1
+  if (!lines[index]?.trim()) return []
+  const [start, end] = documentAround(lines, index)
+  if (holdsSecret(lines.slice(start, end).join('\n'))) return []
+  const [first, last] = [Math.max(start, index - LINES_BEFORE), Math.min(end - 1, index + LINES_AFTER)]
+  const column = Math.min(Math.max(place.column - 1, lines[index].search(/\S/)), masked(lines, index).length)
+  const offset = column < MAX_WIDTH - 20 ? 0 : column - MAX_WIDTH / 2
+  const gutter = (label: number | string): string =>
+    paint('dim', `${String(label).padStart(Math.max(3, String(last + 1).length))} |`)
+  const [indent, carets] = marker(masked(lines, index), column, offset)
+  return lines.slice(first, last + 1).flatMap((line, position) => {
+    const current = first + position
+    const row = `${gutter(current + 1)} ${clipped(masked(lines, current), offset)}`
+    if (current === index) return [row, `${gutter('')} ${indent}${paint(tone, carets)}`]
+    return line.trim() ? [row] : []
+  })
+}

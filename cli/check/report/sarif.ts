@@ -1,0 +1,91 @@
+/** The report in the Static Analysis Results Interchange Format, version 2.1.0. */
+import { createHash } from 'node:crypto'
+import { isAbsolute } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Finding, Place } from '../../../engine/check/manifests/finding.ts'
+import type { Report } from '../../../engine/check/report.ts'
+import { allAssumptions, allFindings } from '../../../engine/check/results/findings.ts'
+import { portablePath } from './paths.ts'
+import { jsonText, printable } from './printable.ts'
+import { ruleIdOf, ruleOf } from './rules.ts'
+import { assumptionText, messageOf } from './wording.ts'
+
+/** Braces would be placeholders (section 3.11.5), and `[text](target)` an embedded link (3.11.6). */
+function message(text: string): { readonly text: string } {
+  const literal = text.replace(/[{}]/g, '$&$&')
+  return { text: literal.includes('](') ? literal.replace(/[\\[\]]/g, '\\$&') : literal }
+}
+
+function artifactLocation(file: string) {
+  const path = portablePath(file).replace(/\p{Cs}/gu, '\uFFFD')
+  if (isAbsolute(path)) return { uri: pathToFileURL(path).href }
+  return { uri: path.split('/').map(encodeURIComponent).join('/'), uriBaseId: '%SRCROOT%' }
+}
+
+const location = ({ file, line, column }: Place) => ({
+  physicalLocation: {
+    artifactLocation: artifactLocation(file),
+    region: { startLine: Math.max(line, 1), startColumn: Math.max(column, 1) },
+  },
+})
+
+/** Positions, durations and the generated suffixes of Pod names change while the problem stays the same. */
+const VOLATILE = /:\d+(:\d+)?\b|\bline \d+|\b(\d+(\.\d+)?(ms|[hms]))+\b|-[b-df-hj-np-tv-xz24-9]{5,10}\b/g
+
+/** Findings that differ only in their line are numbered in order. */
+function fingerprintsOf(findings: readonly Finding[]): readonly string[] {
+  const counts = new Map<string, number>()
+  return findings.map((finding) => {
+    const { place, object, message } = finding
+    const identity = [ruleIdOf(finding), portablePath(place.file), object, message.replace(VOLATILE, '')].join('\0')
+    const hash = createHash('sha256').update(identity).digest('hex').slice(0, 32)
+    counts.set(hash, (counts.get(hash) ?? 0) + 1)
+    return `${hash}:${counts.get(hash)}`
+  })
+}
+
+function descriptor(id: string) {
+  const { summary, help, tags } = ruleOf(id)
+  return {
+    id,
+    shortDescription: message(summary),
+    fullDescription: message(summary),
+    help: message(help),
+    properties: { tags: ['kubernetes', ...tags] },
+  }
+}
+
+const result = (finding: Finding, ruleIndex: number, fingerprint: string) => ({
+  ruleId: ruleIdOf(finding),
+  ruleIndex,
+  level: finding.isInconclusive ? 'warning' : finding.severity,
+  message: message(messageOf(finding)),
+  locations: [location(finding.place)],
+  partialFingerprints: { 'kubefold/v1': fingerprint },
+  ...(finding.isInconclusive && { properties: { inconclusive: true } }),
+})
+
+const invocation = (report: Report, exitCode: number) => ({
+  executionSuccessful: true,
+  exitCode,
+  toolExecutionNotifications: allAssumptions(report).map((assumption) => ({
+    level: 'note',
+    message: message(printable(assumptionText(assumption))),
+    locations: [location(assumption.place)],
+  })),
+})
+
+export function sarif(report: Report, exit: number): string {
+  const findings = allFindings(report)
+  const ruleIds = [...new Set(findings.map(ruleIdOf))]
+  const fingerprints = fingerprintsOf(findings)
+  const run = {
+    tool: { driver: { name: 'kubefold', rules: ruleIds.map(descriptor) } },
+    invocations: [invocation(report, exit)],
+    columnKind: 'utf16CodeUnits',
+    results: findings.map((finding, index) =>
+      result(finding, ruleIds.indexOf(ruleIdOf(finding)), fingerprints[index]!),
+    ),
+  }
+  return `${jsonText({ $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] })}\n`
+}

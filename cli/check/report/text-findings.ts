@@ -1,0 +1,76 @@
+/** Findings for the terminal. Each is explained once, and repetitions are folded. */
+import { type Finding, placeText } from '../../../engine/check/manifests/finding.ts'
+import { bySeverity, findingKey, levelOf } from '../../../engine/check/results/findings.ts'
+import { codeFrame } from './code-frame.ts'
+import { printable, printableLines } from './printable.ts'
+import type { Paint } from './style.ts'
+import { counted, foldedGroups, foldKey } from './wording.ts'
+
+/** Lines that are printed together. Blocks are separated by an empty line. */
+export type Block = readonly string[]
+
+export interface FindingStyle {
+  readonly paint: Paint
+  readonly verbose: boolean
+  readonly sourceLines: (file: string) => readonly string[]
+}
+
+const MAX_REPEATS = 4
+const INDENT = '    '
+
+const indented = (lines: readonly string[]): Block => lines.map((line) => INDENT + line)
+
+function headlineLines(finding: Finding, paint: Paint): Block {
+  const { place, object, message, lint } = finding
+  const [first = '', ...rest] = printableLines(message)
+  const level = levelOf(finding)
+  const title = paint('bold', `${object ? `${printable(object)}: ` : ''}${first}`)
+  const tag = lint ? paint('dim', ` [${lint}]`) : ''
+  return [`${printable(placeText(place))}: ${paint(level, `${level}:`)} ${title}${tag}`, ...indented(rest)]
+}
+
+function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Block {
+  const { place, object, because = [], fix } = finding
+  const frame = object?.startsWith('Secret ') ? [] : codeFrame(sourceLines(place.file), place, levelOf(finding), paint)
+  const [first, ...rest] = fix ? printableLines(fix) : []
+  const fixLines = first ? [`${paint('passed', 'Fix:')} ${first}`, ...rest] : []
+  return [...headlineLines(finding, paint), ...indented([...frame, ...because.flatMap(printableLines), ...fixLines])]
+}
+
+/** The other findings of a group, one line each. A message is repeated only if it differs. */
+function repeats([first, ...others]: readonly Finding[], paint: Paint): Block {
+  const shown = others.length > MAX_REPEATS + 1 ? others.slice(0, MAX_REPEATS) : others
+  const lines = shown.map(({ place, object, message }) => {
+    const parts = [placeText(place), object, message === first!.message ? '' : message]
+    return `${paint('dim', 'Also')} ${printable(parts.filter(Boolean).join(': '))}`
+  })
+  const hidden = others.length - shown.length
+  return indented(hidden > 0 ? [...lines, paint('dim', `… and ${hidden} more (--verbose shows all)`)] : lines)
+}
+
+function brief(group: readonly Finding[], paint: Paint): Block {
+  const [headline] = headlineLines(group[0]!, paint)
+  return [group.length > 1 ? `${headline}${paint('dim', ` (and ${group.length - 1} more)`)}` : headline!]
+}
+
+/** Returns a function that formats the findings of one section, and remembers what earlier sections showed. */
+export function findingFormatter(style: FindingStyle): (findings: readonly Finding[]) => readonly Block[] {
+  const { paint, verbose } = style
+  const shownFindings = new Set<string>()
+  const shownGroups = new Set<string | undefined>()
+  return (findings) => {
+    const distinct = [...new Map(bySeverity(findings).map((finding) => [findingKey(finding), finding])).values()]
+    const fresh = distinct.filter((finding) => !shownFindings.has(findingKey(finding)))
+    const groups = verbose ? fresh.map((finding) => [finding]) : foldedGroups(fresh)
+    const known = verbose ? [] : groups.filter(([first]) => shownGroups.has(foldKey(first!)))
+    const unknown = groups.filter((group) => !known.includes(group))
+    for (const finding of fresh) shownFindings.add(findingKey(finding))
+    for (const key of fresh.map(foldKey)) if (key) shownGroups.add(key)
+    const repeated = distinct.length - fresh.length
+    return [
+      ...unknown.map((group) => [...explained(group[0]!, style), ...repeats(group, paint)]),
+      known.flatMap((group) => brief(group, paint)),
+      repeated > 0 ? [paint('dim', `${INDENT}${counted(repeated, 'finding')} reported above also found here.`)] : [],
+    ]
+  }
+}

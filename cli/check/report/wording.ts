@@ -1,0 +1,186 @@
+/** The phrases that several output formats share. They are not yet escaped for any format. */
+import type { Assumption, AssumptionTopic } from '../../../engine/check/manifests/assumption.ts'
+import { type Finding, headline } from '../../../engine/check/manifests/finding.ts'
+import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
+import { outcomeAt } from '../../../engine/check/results/exit-code.ts'
+import { allAssumptions, allFindings, type Level, levelOf } from '../../../engine/check/results/findings.ts'
+import { readyAfterOf } from '../../../engine/check/results/json.ts'
+import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
+import type { ExpectationResult } from '../../../engine/check/spec/result.ts'
+import { formatDuration } from '../../../engine/std/duration.ts'
+import { grouped } from '../../../engine/std/grouped.ts'
+import type { Millis } from '../../../engine/std/time.ts'
+import { printableLines } from './printable.ts'
+
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+export const roundedTime = (time: Millis): string =>
+  formatDuration(time < 1000 ? Math.round(time) : Math.round(time / 1000) * 1000)
+
+const present = (parts: readonly (string | false | undefined)[]): readonly string[] =>
+  parts.filter((part): part is string => Boolean(part))
+
+export const detailsOf = ({ because = [], fix }: Finding): readonly string[] =>
+  present([...because, fix && `Fix: ${fix}`])
+
+/** The headline, the details and the fix, for formats that give the place separately. */
+export const messageOf = (finding: Finding): string =>
+  [`${finding.isInconclusive ? 'Inconclusive: ' : ''}${headline(finding)}`, ...detailsOf(finding)]
+    .flatMap(printableLines)
+    .join('\n')
+
+/** `['2 errors', '1 warning']` */
+export function findingCounts(findings: readonly Finding[]): readonly string[] {
+  const phrase = (level: Level, noun: string): string | false => {
+    const count = findings.filter((finding) => levelOf(finding) === level).length
+    return count > 0 && counted(count, noun)
+  }
+  return present([
+    phrase('error', 'error'),
+    phrase('inconclusive', 'inconclusive result'),
+    phrase('warning', 'warning'),
+  ])
+}
+
+/** Whether the run failed only because of `--strict`. */
+export const failsOnWarnings = (report: Report, exit: number): boolean =>
+  outcomeAt(report, exit) === 'failed' && outcomeAt(report, 0) !== 'failed'
+
+const OUTCOME_WORDS = { passed: 'Passed', failed: 'Failed', inconclusive: 'Inconclusive' } as const
+
+/** `Failed: 2 errors, 1 warning, 3 assumptions` */
+export function verdictText(report: Report, exit: number): string {
+  const assumptions = allAssumptions(report).length
+  const counts = present([...findingCounts(allFindings(report)), assumptions > 0 && counted(assumptions, 'assumption')])
+  const word = `${OUTCOME_WORDS[outcomeAt(report, exit)]}${failsOnWarnings(report, exit) ? ' with --strict' : ''}`
+  return counts.length > 0 ? `${word}: ${counts.join(', ')}` : word
+}
+
+function readinessText(objects: ApplicationResult['objects'], readyAfter: Millis | undefined): string | undefined {
+  const unready = objects.filter(({ verdict }) => verdict === 'not ready').length
+  if (unready > 0) return `${unready} not ready`
+  return readyAfter === undefined || objects.length === 0 ? undefined : `ready after ${roundedTime(readyAfter)}`
+}
+
+/** `12 objects, 3 nodes, ready after 23s, 1 warning` */
+export const applicationText = ({ objects, nodes, readyAfter, findings }: ApplicationResult): string =>
+  present([
+    counted(objects.length, 'object'),
+    nodes > 0 && objects.length > 0 && counted(nodes, 'node'),
+    readinessText(objects, readyAfter),
+    ...findingCounts(findings),
+  ]).join(', ')
+
+/** `Checked 12 objects from 5 files on 3 nodes: ready after 23s (simulated, seed 1).` */
+export function scopeText(report: Report): string {
+  const { applications, checks, files, seed, isStatic } = report
+  const objects = applications.flatMap((application) => application.objects)
+  const what = present([
+    (objects.length > 0 || checks.length === 0) && counted(objects.length, 'object'),
+    checks.length > 0 && counted(checks.length, 'Check'),
+  ]).join(' and ')
+  const where = applications.length > 1 ? ` in ${applications.length} applications` : ''
+  const scope = `Checked ${what} from ${counted(files, 'file')}${where}`
+  if (isStatic) return `${scope}, without simulating (--static).`
+  if (objects.length + checks.length === 0) return `${scope}.`
+  const nodes = applications.length === 1 && objects.length > 0 ? ` on ${counted(applications[0]!.nodes, 'node')}` : ''
+  const readiness = readinessText(objects, readyAfterOf(report))
+  return `${scope}${nodes}${readiness ? `: ${readiness}` : ''} (simulated, seed ${seed}).`
+}
+
+export const expectationTitle = ({ name, says }: ExpectationResult): string => (name ? `${name} (${says})` : says)
+
+export const expectationLevel = ({ verdict }: ExpectationResult): Level | 'passed' =>
+  verdict === 'held' ? 'passed' : verdict === 'broken' ? 'error' : 'inconclusive'
+
+export const expectationVerdict = (expectation: ExpectationResult): string =>
+  expectationLevel(expectation) === 'inconclusive' ? 'inconclusive' : expectation.verdict
+
+export const isDisrupted = ({ staysAvailable, finishes }: WorkloadOutcome): boolean =>
+  staysAvailable === false || finishes === false
+
+const answer = (value: boolean | undefined): string => (value === undefined ? '-' : value ? 'yes' : 'NO')
+
+/** `NO (42s) / yes`: whether the workload stays available, and whether the operation finishes. */
+export function outcomeText({ staysAvailable, finishes, outage }: WorkloadOutcome): string {
+  if (staysAvailable === undefined && finishes === undefined) return '-'
+  return `${answer(staysAvailable)}${outage > 0 ? ` (${roundedTime(outage)})` : ''} / ${answer(finishes)}`
+}
+
+export const SCENARIO_LEGEND = 'stays available (outage) / finishes'
+
+export interface ScenarioTable {
+  readonly columns: readonly string[]
+  readonly rows: readonly { readonly workload: string; readonly cells: readonly (WorkloadOutcome | undefined)[] }[]
+  /** Causes, and why scenarios were skipped. */
+  readonly notes: readonly string[]
+}
+
+function scenarioNotes(scenarios: readonly ScenarioResult[]): readonly string[] {
+  const notes = scenarios.flatMap(({ scenario, skipped, workloads }) => [
+    ...workloads.flatMap(({ workload, cause }) => (cause ? [{ scenario, text: `${workload}: ${cause}` }] : [])),
+    ...(skipped ? [{ scenario, text: `skipped: ${skipped}` }] : []),
+  ])
+  return [...grouped(notes, ({ text }) => text)].map(
+    ([text, same]) => `${same.map(({ scenario }) => scenario).join(', ')}: ${text}`,
+  )
+}
+
+export function scenarioTable(scenarios: readonly ScenarioResult[]): ScenarioTable {
+  const ran = scenarios.filter(({ workloads }) => workloads.length > 0)
+  const names = new Set(ran.flatMap(({ workloads }) => workloads.map(({ workload }) => workload)))
+  const cellsOf = (name: string) => ran.map(({ workloads }) => workloads.find(({ workload }) => workload === name))
+  return {
+    columns: ran.map(({ scenario }) => scenario),
+    rows: [...names].map((workload) => ({ workload, cells: cellsOf(workload) })),
+    notes: scenarioNotes(scenarios),
+  }
+}
+
+const TOPICS: Readonly<Record<AssumptionTopic, string>> = {
+  images: 'Images',
+  nodes: 'Nodes',
+  objects: 'Objects',
+  'custom-resources': 'Custom resources',
+  'add-ons': 'Add-ons',
+  input: 'Input',
+  behavior: 'Behavior',
+}
+
+export const assumptionText = ({ subject, message }: Assumption): string => `Assumption: ${subject}: ${message}`
+
+export interface AssumptionGroup {
+  readonly topic: string
+  readonly message: string
+  readonly subjects: readonly string[]
+}
+
+const groupsOf = (topic: string, assumptions: readonly Assumption[]): readonly AssumptionGroup[] =>
+  [...grouped(assumptions, ({ message }) => message)].map(([message, same]) => ({
+    topic,
+    message,
+    subjects: same.map(({ subject }) => subject),
+  }))
+
+export function assumptionGroups(report: Report): readonly AssumptionGroup[] {
+  const byTopic = grouped(allAssumptions(report), ({ topic }) => topic)
+  return Object.entries(TOPICS).flatMap(([topic, title]) => groupsOf(title, byTopic.get(topic) ?? []))
+}
+
+/** Counts files, since several documents of one file may be skipped. */
+export const skippedText = ({ skipped }: Report): string =>
+  `Skipped ${counted(new Set(skipped.map(({ file }) => file)).size, 'file')}`
+
+/** Warnings and notes of one lint or rule form a group. Every other finding is a group of its own. */
+export function foldedGroups(findings: readonly Finding[]): readonly (readonly Finding[])[] {
+  const positions = new Map(findings.map((finding, index) => [finding, String(index)]))
+  return [...grouped(findings, (finding) => foldKey(finding) ?? positions.get(finding)!).values()]
+}
+
+/** Scenario findings are never folded: each has its own cause and timeline. */
+export function foldKey(finding: Finding): string | undefined {
+  const { lint, rule, fix } = finding
+  const level = levelOf(finding)
+  if (level === 'error' || level === 'inconclusive' || rule?.startsWith('scenario/')) return undefined
+  return lint ? `${level} ${lint}` : rule && `${level} ${rule} ${fix}`
+}

@@ -1,0 +1,106 @@
+/** A Report as JSON. Programs rely on these fields: add to them, and never rename or remove one. */
+import type { Millis } from '../../std/time.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import type { ApplicationResult, Report } from '../report.ts'
+import type { WorkloadOutcome } from '../scenarios/result.ts'
+import type { CheckResult, Counterexample } from '../spec/result.ts'
+import { outcomeAt } from './exit-code.ts'
+import { allFindings, levelOf, type ReportedFinding } from './findings.ts'
+
+const DEFAULT_NODES = 3
+
+const inSeconds = (time: Millis | undefined): number | null => (time === undefined ? null : time / 1000)
+
+/** The time that the slowest application needed; undefined if one of them never became ready. */
+export function readyAfterOf({ applications }: Report): Millis | undefined {
+  const times = applications.flatMap(({ readyAfter }) => readyAfter ?? [])
+  return times.length === applications.length ? Math.max(0, ...times) : undefined
+}
+
+/** The size of the largest cluster. */
+export const nodesOf = ({ applications, nodes = DEFAULT_NODES }: Report): number =>
+  Math.max(0, ...applications.map((application) => application.nodes)) || nodes
+
+/** Programs that predate `fix` read the remedy from `because`. */
+function findingJson({ place, isInconclusive, ...finding }: ReportedFinding) {
+  const because = finding.because?.length || !finding.fix ? finding.because : [finding.fix]
+  return { ...place, ...finding, ...(because && { because }), ...(isInconclusive && { inconclusive: true }) }
+}
+
+function applicationJson({ name, type, path, nodes, readyAfter, objects, findings }: ApplicationResult) {
+  const count = (level: string): number => findings.filter((finding) => levelOf(finding) === level).length
+  return {
+    name,
+    type,
+    path,
+    nodes,
+    readyAfterSeconds: inSeconds(readyAfter),
+    objects: objects.length,
+    errors: count('error'),
+    inconclusive: count('inconclusive'),
+    warnings: count('warning'),
+  }
+}
+
+const workloadJson = ({ workload, staysAvailable, finishes, outage, cause }: WorkloadOutcome) => ({
+  workload,
+  staysAvailable: staysAvailable ?? null,
+  finishes: finishes ?? null,
+  outageSeconds: outage / 1000,
+  ...(cause && { cause }),
+})
+
+const counterexampleJson = ({ seed, at, steps, timeline, outage }: Counterexample) => ({
+  seed,
+  atSeconds: at / 1000,
+  steps,
+  timeline: timeline.map(({ at, actor, message }) => ({ atSeconds: at / 1000, actor, message })),
+  ...(outage && { outageSeconds: outage.duration / 1000, outageEnded: outage.hasEnded }),
+})
+
+const checkJson = ({ name, place, runs, expectations, counterexample }: CheckResult) => ({
+  name,
+  ...place,
+  runs,
+  expectations,
+  ...(counterexample && { counterexample: counterexampleJson(counterexample) }),
+})
+
+const assumptionsJson = (
+  assumptions: readonly Assumption[],
+  owner: { readonly application?: string; readonly check?: string },
+) => assumptions.map(({ place, ...assumption }) => ({ ...assumption, ...place, ...owner }))
+
+export function reportJson(report: Report, exit: number) {
+  const { applications } = report
+  return {
+    exit,
+    outcome: outcomeAt(report, exit),
+    files: report.files,
+    nodes: nodesOf(report),
+    seed: report.seed,
+    static: report.isStatic,
+    readyAfterSeconds: inSeconds(readyAfterOf(report)),
+    applications: applications.map(applicationJson),
+    objects: applications.flatMap(({ name, objects }) =>
+      objects.map(({ object, place, verdict }) => ({ object, ...place, verdict, application: name })),
+    ),
+    checks: report.checks.map(checkJson),
+    findings: allFindings(report).map(findingJson),
+    assumptions: [
+      ...applications.flatMap(({ name, assumptions }) => assumptionsJson(assumptions, { application: name })),
+      ...report.checks.flatMap(({ name, assumptions }) => assumptionsJson(assumptions, { check: name })),
+    ],
+    scenarios: applications.flatMap(({ name, scenarios }) =>
+      scenarios.map(({ scenario, skipped, workloads }) => ({
+        scenario,
+        application: name,
+        ...(skipped && { skipped }),
+        workloads: workloads.map(workloadJson),
+      })),
+    ),
+    skipped: report.skipped,
+  }
+}
+
+export type ReportJson = ReturnType<typeof reportJson>
