@@ -143,6 +143,10 @@ export function readStream(text: string, source: string, check: Mapper): Manifes
   const manifests: Manifest[] = []
   const refusals: Refusal[] = []
   for (const part of splitYaml(text).flatMap(objectsIn)) {
+    if (part.onSeparatorLine !== undefined) {
+      refusals.push(refuse(`error parsing ${source}: invalid Yaml document separator: ${part.onSeparatorLine}`))
+      break
+    }
     const parsed = parseYaml(part.text, { allowsRepeated: true })
     if (!parsed.ok) {
       refusals.push(refuse(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.says}`))

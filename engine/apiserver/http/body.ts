@@ -8,10 +8,9 @@ import { headRefusal, summaryOf } from '../../api/decode-body.ts'
 import { isMap } from '../../api/merge-patch.ts'
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import { failure, type Status } from '../../api/status.ts'
-import { parseYaml, splitYaml } from '../../std/yaml.ts'
+import { duplicateKeyErrors, parseYaml, splitYaml } from '../../std/yaml.ts'
 import { badRequest, unsupportedMediaType } from '../refusals.ts'
 import { readProtobuf, summaryOfBytes } from './protobuf.ts'
-import { repeatedKeys, withoutRepeats } from './repeated-keys.ts'
 
 export const JSON_TYPE = 'application/json'
 export const YAML_TYPE = 'application/yaml'
@@ -47,13 +46,10 @@ function inKeyOrder(value: unknown): unknown {
   )
 }
 
-const REPEATED = /already set in map/
-
 /** The first document of a text, or Go's words about it. */
 export function readYaml(text: string): { readonly value: unknown } | { readonly problem: string } {
   const document = splitYaml(text)[0]?.text ?? ''
-  const strict = parseYaml(document)
-  const result = !strict.ok && REPEATED.test(strict.problem.message) ? parseYaml(withoutRepeats(document)) : strict
+  const result = parseYaml(document, { allowsRepeated: true })
   if (!result.ok) return { problem: `yaml: ${result.problem.says}` }
   return { value: inKeyOrder(result.value) }
 }
@@ -62,7 +58,7 @@ function yamlBody(text: string, kind: string): ReadBody {
   const read = readYaml(text)
   if ('value' in read) {
     const refusal = headRefusal(read.value, kind, text)
-    return refusal ? { refused: badRequest(refusal) } : { value: read.value, mistakes: repeatedKeys(text) }
+    return refusal ? { refused: badRequest(refusal) } : { value: read.value, mistakes: duplicateKeyErrors(text) }
   }
   const message = `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${summaryOf(text)})`
   return { refused: badRequest(message) }

@@ -8,6 +8,7 @@ import type { ServedKind } from '../../api/schema.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { isExactNumber } from '../../std/exact-number.ts'
 import { parseJson } from '../../std/json.ts'
+import { duplicateKeyErrors } from '../../std/yaml.ts'
 import { badRequest, unsupportedMediaType } from '../refusals.ts'
 import type { Options, PatchType, Request, User, Verb } from '../request.ts'
 import {
@@ -26,7 +27,6 @@ import { deleteOptions, isTrue, type ReadOptions, readOptions, writeOptions } fr
 import { readProtobuf } from './protobuf.ts'
 import { proxiedPart } from './proxied.ts'
 import { repeatedFields } from './repeated-fields.ts'
-import { repeatedKeys } from './repeated-keys.ts'
 import type { Route } from './route.ts'
 import { first, type Query, type Url } from './url.ts'
 
@@ -99,7 +99,7 @@ function applyBody(text: string): Part {
         `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${word(value)} into Go value of type ${GO_MAP}`,
       ),
     }
-  return { body: value, mistakes: repeatedKeys(text) }
+  return { body: value, mistakes: duplicateKeyErrors(text) }
 }
 
 const optioned = (read: ReadOptions): { readonly options: Options } | { readonly unreadable: Status } =>

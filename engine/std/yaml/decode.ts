@@ -1,0 +1,146 @@
+/**
+ * Turns a syntax tree into JSON values: expands aliases, applies merge keys (`<<`) and records duplicate keys.
+ *
+ * Upstream: go.yaml.in/yaml/v2 (decode.go), sigs.k8s.io/yaml (YAMLToJSON)
+ */
+import { goFloat } from '../go-value.ts'
+import { isList, isMap, type Tree } from '../tree.ts'
+import { followAlias, isMergeKey, MAX_DEPTH, TOO_DEEP, type YamlNode } from './node.ts'
+import { fail } from './problem.ts'
+import { keyName, resolveScalar } from './resolve.ts'
+
+export interface DuplicateKey {
+  readonly name: string
+  readonly key: YamlNode
+  readonly value: YamlNode
+  readonly earlierKey: YamlNode
+}
+
+interface Decoder {
+  readonly keepsWords: boolean
+  readonly duplicates: DuplicateKey[]
+  /** The aliases that are being expanded. */
+  readonly openAliases: Set<YamlNode>
+  depth: number
+  nodes: number
+  aliasedNodes: number
+  aliasedCharacters: number
+}
+
+const MAX_ALIASED_CHARACTERS = 64 * 1024 * 1024
+
+/** The share of nodes that may come from aliases falls from 99% at 400,000 nodes to 10% at 4,000,000. */
+const allowedAliasShare = (nodes: number): number =>
+  0.99 - 0.89 * Math.min(1, Math.max(0, (nodes - 400_000) / 3_600_000))
+
+function countNode(decoder: Decoder, node: YamlNode): void {
+  decoder.nodes++
+  if (decoder.openAliases.size === 0) return
+  decoder.aliasedNodes++
+  decoder.aliasedCharacters += node.text.length
+  const hasTooMany = decoder.nodes > 1000 && decoder.aliasedNodes / decoder.nodes > allowedAliasShare(decoder.nodes)
+  if (hasTooMany || decoder.aliasedCharacters > MAX_ALIASED_CHARACTERS)
+    fail('document contains excessive aliasing', [...decoder.openAliases][0]!)
+}
+
+/** Go's `%#v`. */
+function goSyntax(value: Tree): string {
+  if (value === null) return 'interface {}(nil)'
+  if (isList(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`
+  if (!isMap(value)) return typeof value === 'string' ? JSON.stringify(value) : String(value)
+  const entries = Object.keys(value)
+    .sort()
+    .map((key) => `${JSON.stringify(key)}:${goSyntax(value[key]!)}`)
+  return `map[interface {}]interface {}{${entries.join(', ')}}`
+}
+
+/** JSON has no collections as keys. An unquoted `{{ .Values.name }}` is one. */
+function decodeKey(decoder: Decoder, key: YamlNode): string {
+  const target = followAlias(key)
+  if (target.kind === 'mapping' || target.kind === 'sequence')
+    fail(`invalid map key: ${goSyntax(decodeNode(decoder, key))}`, key)
+  countNode(decoder, target)
+  const value = resolveScalar(target, decoder.keepsWords)
+  if (value === null && !decoder.keepsWords) fail('unsupported map key of type: %!s(<nil>), key: <nil>', key)
+  return keyName(value, target.text)
+}
+
+function setField(map: Record<string, Tree>, name: string, value: Tree): void {
+  if (name !== '__proto__') map[name] = value
+  else Object.defineProperty(map, name, { value, enumerable: true, configurable: true, writable: true })
+}
+
+/** The entries that `<<` brings in, in the order to set them: in a list of mappings, the first one wins. */
+function mergedEntries(decoder: Decoder, value: YamlNode): readonly [string, Tree][] {
+  return (value.kind === 'sequence' ? [...value.children].reverse() : [value]).flatMap((source) => {
+    const map = decodeNode(decoder, source)
+    return isMap(map) ? Object.entries(map) : fail('map merge requires map or sequence of maps as the value', source)
+  })
+}
+
+function decodeMapping(decoder: Decoder, { children }: YamlNode): Tree {
+  const map: Record<string, Tree> = {}
+  const keys = new Map<string, YamlNode>()
+  for (let index = 0; index < children.length; index += 2) {
+    const key = children[index]!
+    const value = children[index + 1]!
+    if (isMergeKey(key)) {
+      // For kubectl a merge overwrites the keys before it. For kustomize it never does.
+      for (const [name, merged] of mergedEntries(decoder, value))
+        if (!(decoder.keepsWords && keys.has(name))) setField(map, name, merged)
+      continue
+    }
+    const name = decodeKey(decoder, key)
+    setField(map, name, decodeNode(decoder, value))
+    const earlierKey = keys.get(name)
+    if (earlierKey && decoder.openAliases.size === 0) decoder.duplicates.push({ name, key, value, earlierKey })
+    keys.set(name, key)
+  }
+  return map
+}
+
+function decodeAlias(decoder: Decoder, alias: YamlNode): Tree {
+  if (decoder.openAliases.has(alias)) fail(`anchor '${alias.text}' value contains itself`, alias)
+  decoder.openAliases.add(alias)
+  const value = decodeNode(decoder, followAlias(alias))
+  decoder.openAliases.delete(alias)
+  return value
+}
+
+function decodeScalar(decoder: Decoder, node: YamlNode): Tree {
+  const value = resolveScalar(node, decoder.keepsWords)
+  return typeof value === 'number' && !Number.isFinite(value)
+    ? fail(`json: unsupported value: ${goFloat(value)}`, node)
+    : value
+}
+
+function decodeNode(decoder: Decoder, node: YamlNode): Tree {
+  countNode(decoder, node)
+  if (node.kind === 'plain' || node.kind === 'string') return decodeScalar(decoder, node)
+  if (node.kind === 'alias') return decodeAlias(decoder, node)
+  if (++decoder.depth > MAX_DEPTH) fail(TOO_DEEP, node)
+  const value =
+    node.kind === 'mapping' ? decodeMapping(decoder, node) : node.children.map((item) => decodeNode(decoder, item))
+  decoder.depth--
+  return value
+}
+
+export interface Decoded {
+  /** The last value of a duplicate key wins. */
+  readonly value: Tree
+  readonly duplicates: readonly DuplicateKey[]
+}
+
+/** Throws a problem if the tree has no JSON form; see `catchProblem`. */
+export function decodeDocument(root: YamlNode, keepsWords = false): Decoded {
+  const decoder: Decoder = {
+    keepsWords,
+    duplicates: [],
+    openAliases: new Set(),
+    depth: 0,
+    nodes: 0,
+    aliasedNodes: 0,
+    aliasedCharacters: 0,
+  }
+  return { value: decodeNode(decoder, root), duplicates: decoder.duplicates }
+}
