@@ -76,12 +76,8 @@ test.each([
     pod('image: nginx').replace('name: main', 'tty: true'),
     'p.yaml:7:5: error: Pod default/web: spec.containers[0].name: Required value',
   ],
-  ['what is no YAML', 'a: [b\nc: d\n', 'p.yaml:2:1: error: this is not YAML that a cluster can read:'],
-  [
-    'a cycle of aliases',
-    'a: &a\n  b: *a\n',
-    "p.yaml:1:1: error: this is not YAML that a cluster can read: anchor 'a' value contains itself",
-  ],
+  ['what is no YAML', 'a: [b\nc: d\n', 'p.yaml:2:2: error: invalid YAML:'],
+  ['a cycle of aliases', 'a: &a\n  b: *a\n', "p.yaml:2:6: error: invalid YAML: anchor 'a' value contains itself"],
   [
     'an unknown kind',
     'apiVersion: v1\nkind: Podd\nmetadata: {name: a}\n',
@@ -92,11 +88,7 @@ test.each([
     'apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: a}\n',
     'p.yaml:1:1: error: Ingress a: Kubernetes v1.36 serves no Ingress as extensions/v1beta1; it serves networking.k8s.io/v1',
   ],
-  [
-    'what is no object',
-    '- a\n',
-    'p.yaml:1:1: error: this is a list; a manifest is a mapping with apiVersion, kind and metadata',
-  ],
+  ['what is no object', '- a\n', 'p.yaml:1:1: error: expected a Kubernetes object, found a list'],
   [
     'the same name twice',
     `${pod('image: nginx')}---\n${pod('image: nginx')}`,

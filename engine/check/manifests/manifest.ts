@@ -1,16 +1,20 @@
 /**
- * Manifests as they lie in files: each object with the place of every field of it, so that whatever the cluster says about a field can be
- * said about a line.
+ * Reads the objects in a YAML or JSON file as kubectl does, and finds the line of any of their fields. Syntax trees are not kept: a
+ * document is parsed again the first time that the place of one of its fields is needed.
  */
-import { isCollection, isMap, isPair, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
-import { isList, isMap as isTreeMap, type TreeMap } from '../../std/tree.ts'
-import { parseYaml, splitYaml, type YamlPart } from '../../std/yaml.ts'
+import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { type DuplicateKey, decodeDocument } from '../../std/yaml/decode.ts'
+import { locate } from '../../std/yaml/locate.ts'
+import type { YamlNode } from '../../std/yaml/node.ts'
+import { catchProblem, type Position } from '../../std/yaml/problem.ts'
+import { parseSyntax, splitYaml, type YamlPart, type YamlProblem } from '../../std/yaml.ts'
 import type { Finding, Place } from './finding.ts'
+import { yamlFix } from './yaml-fix.ts'
 
 export interface Manifest {
   readonly object: TreeMap
   readonly place: Place
-  /** Where a field is, or the nearest thing around it that is there; where this word is in it, if it is. */
+  /** The place of a field, or of its nearest ancestor that exists. If a scalar in the field equals `word`, the place of that scalar. */
   readonly placeOf: (path: readonly string[], word?: string) => Place
 }
 
@@ -19,99 +23,138 @@ export interface ReadFile {
   readonly findings: readonly Finding[]
 }
 
-/** `spec.containers[0].image`, `metadata.labels[app.kubernetes.io/name]` in pieces. */
+/** Splits a path such as `spec.containers[0].image` or `metadata.labels[app.kubernetes.io/name]` into its segments. */
 export function fieldPath(text: string): readonly string[] {
-  const pieces: string[] = []
-  for (const [, inBrackets, name] of text.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)) pieces.push(inBrackets ?? name!)
-  return pieces
+  const segments: string[] = []
+  for (const [, inBrackets, name] of text.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)) segments.push(inBrackets ?? name!)
+  return segments
 }
 
-type Node = unknown
-
-/** The node of a field in a mapping, with its key; the item of a list. */
-function stepInto(node: Node, name: string): { readonly key: Node; readonly value: Node } | undefined {
-  if (isSeq(node)) {
-    if (/^\d+$/.test(name)) return { key: node.items[Number(name)], value: node.items[Number(name)] }
-    return node.items.map((item) => stepInto(item, name)).find((found) => found !== undefined)
-  }
-  if (!isMap(node)) return undefined
-  const pair = node.items.find(({ key }) => String(isScalar(key) ? key.value : key) === name)
-  return isPair(pair) ? { key: pair.key, value: pair.value } : undefined
+/** One YAML document, or one value of a JSON stream. */
+interface Document {
+  readonly placeAt: (position: Position) => Place
+  readonly start: Place
+  readonly root: () => YamlNode
 }
 
-const startOf = (node: Node): number | undefined => (node as { range?: readonly number[] } | null)?.range?.[0]
+const combine = (results: readonly ReadFile[]): ReadFile => ({
+  manifests: results.flatMap(({ manifests }) => manifests),
+  findings: results.flatMap(({ findings }) => findings),
+})
 
-const partsOf = (node: Node): readonly Node[] =>
-  isPair(node) ? [node.key, node.value] : isCollection(node) ? node.items : []
+const only = (...findings: readonly Finding[]): ReadFile => ({ manifests: [], findings })
 
-/** The first scalar that says this, in the order of the text. */
-function nodeSaying(word: string, node: Node): Node {
-  if (isScalar(node)) return String(node.value) === word ? node : undefined
-  return partsOf(node).reduce((found, part) => found ?? nodeSaying(word, part), undefined)
-}
+const placeIn = (part: YamlPart, file: string, { line, column }: Position): Place => ({
+  file,
+  line: part.firstLine + line - 1,
+  column,
+})
 
-function deepest(root: Node, path: readonly string[], word: string): Node {
-  let [node, nearest] = [root, root]
-  for (const name of path) {
-    const found = stepInto(node, name)
-    if (!found) return nearest
-    nearest = startOf(found.key) === undefined ? nearest : found.key
-    node = found.value
-  }
-  return (word && nodeSaying(word, node)) || nearest
-}
-
-function placesIn(part: YamlPart, file: string, from: readonly string[]): Manifest['placeOf'] {
-  const lines = new LineCounter()
-  const document = parseDocument(part.text, {
-    lineCounter: lines,
-    prettyErrors: false,
-    logLevel: 'silent',
-    version: '1.1',
+function documentsOf(part: YamlPart, file: string): (index: number, start: Place) => Document {
+  let parsed: ReturnType<typeof parseSyntax> | undefined
+  return (index, start) => ({
+    start,
+    placeAt: (position) => placeIn(part, file, position),
+    root: () => (parsed ??= parseSyntax(part.text))[index]!.root!,
   })
-  return (path, word = '') => {
-    const start = startOf(deepest(document.contents, [...from, ...path], word)) ?? 0
-    const { line, col } = lines.linePos(start)
-    return { file, line: part.firstLine + line - 1, column: col }
-  }
 }
 
-function manifestsOf(value: TreeMap, part: YamlPart, file: string, from: readonly string[] = []): readonly Manifest[] {
-  const { kind, items } = value
-  if (typeof kind === 'string' && kind.endsWith('List') && isList(items))
-    return items.flatMap((item, index) =>
-      isTreeMap(item) ? manifestsOf(item, part, file, [...from, 'items', String(index)]) : [],
-    )
-  const placeOf = placesIn(part, file, from)
-  return [{ object: value, place: placeOf([]), placeOf }]
+const placeOfPath = (document: Document, path: readonly string[], word?: string): Place =>
+  path.length === 0 && !word ? document.start : document.placeAt(locate(document.root(), path, word))
+
+const notAnObject = (value: Tree, place: Place): Finding => ({
+  severity: 'error',
+  rule: 'not-an-object',
+  place,
+  message: `expected a Kubernetes object, found ${isList(value) ? 'a list' : `a ${typeof value === 'bigint' ? 'number' : typeof value}`}`,
+  fix: 'Write each object as a mapping with apiVersion, kind and metadata, and separate objects with "---".',
+})
+
+/** The items of a typed list such as PodList may omit their apiVersion and kind. */
+const withTypeOf = ({ apiVersion, kind }: TreeMap, item: Tree): Tree =>
+  isMap(item) && kind !== 'List' && apiVersion !== undefined && !('kind' in item || 'apiVersion' in item)
+    ? { apiVersion, kind: String(kind).replace(/List$/, ''), ...item }
+    : item
+
+/** The items of a List, or undefined for any other object. A custom resource such as AccessList has no `items`. */
+function listItems(object: TreeMap): readonly Tree[] | undefined {
+  const { kind, items } = object
+  if (typeof kind !== 'string' || !kind.endsWith('List')) return undefined
+  if (isList(items)) return items.map((item) => withTypeOf(object, item))
+  return items === null || (items === undefined && kind === 'List') ? [] : undefined
 }
 
-const MEANT = 'a manifest is a mapping with apiVersion, kind and metadata'
+const readItems = (items: readonly Tree[], document: Document, path: readonly string[]): ReadFile =>
+  combine(items.map((item, index) => readObject(item, document, [...path, String(index)])))
+
+function readObject(value: Tree, document: Document, path: readonly string[]): ReadFile {
+  if (value === null) return only()
+  if (!isMap(value)) return only(notAnObject(value, placeOfPath(document, path)))
+  const items = listItems(value)
+  if (items) return readItems(items, document, [...path, 'items'])
+  const placeOf: Manifest['placeOf'] = (field, word) => placeOfPath(document, [...path, ...field], word)
+  return { manifests: [{ object: value, place: placeOf([]), placeOf }], findings: [] }
+}
+
+const hasTypeMeta = (value: Tree): boolean => isMap(value) && ('kind' in value || 'apiVersion' in value)
+
+function readValue(value: Tree, document: Document, isJson: boolean): ReadFile {
+  if (isJson && isList(value) && value.some(hasTypeMeta)) return readItems(value, document, [])
+  if (!document.start.file.endsWith('.json') || value === null || hasTypeMeta(value))
+    return readObject(value, document, [])
+  const message = 'skipped: this JSON has no apiVersion and no kind, so it is not a Kubernetes object'
+  return only({ severity: 'note', rule: 'not-an-object', place: document.start, message })
+}
+
+/** kubectl converts YAML to JSON before the API server validates it, so even `--validate=strict` accepts a duplicate key. */
+const duplicateKey = ({ name, key, earlierKey }: DuplicateKey, { placeAt }: Document): Finding => ({
+  severity: 'warning',
+  rule: 'duplicate-key',
+  place: placeAt(key),
+  message: `duplicate key ${JSON.stringify(name)}: kubectl silently drops the value on line ${placeAt(earlierKey).line}, and kustomize rejects the file`,
+  fix:
+    name === 'apiVersion' || name === 'kind'
+      ? 'Separate the objects with a "---" line.'
+      : 'Remove one of the two, or merge their values.',
+})
+
+const ignoredContent = (place: Place): Finding => ({
+  severity: 'warning',
+  rule: 'ignored-content',
+  place,
+  message: 'kubectl ignores everything from here to the next "---", because the document has already ended',
+  fix: 'Indent all top-level keys alike, and separate objects with a "---" line.',
+})
+
+function invalidYaml({ line, column = 1, message }: YamlProblem, part: YamlPart, file: string): Finding {
+  const fix = yamlFix(message, part.text.split('\n')[line - 1] ?? '')
+  const place = placeIn(part, file, { line, column })
+  return { severity: 'error', rule: 'invalid-yaml', place, message: `invalid YAML: ${message}`, ...(fix && { fix }) }
+}
+
+function readDocuments(part: YamlPart, file: string): ReadFile {
+  const documentAt = documentsOf(part, file)
+  const isJson = /^\s*\[\s*\{\s*"/.test(part.text)
+  const results = parseSyntax(part.text).map(({ root, ignoredFrom }, index) => {
+    if (!root) return only()
+    const document = documentAt(index, placeIn(part, file, root))
+    const { value, duplicates } = decodeDocument(root)
+    const warnings = duplicates.map((duplicate) => duplicateKey(duplicate, document))
+    if (ignoredFrom) warnings.push(ignoredContent(document.placeAt(ignoredFrom)))
+    return combine([readValue(value, document, isJson), { manifests: [], findings: warnings }])
+  })
+  return combine(results)
+}
 
 function readPart(part: YamlPart, file: string): ReadFile {
-  const parsed = parseYaml(part.text)
-  const at = (line: number): Place => ({ file, line: part.firstLine + Math.max(line, 1) - 1, column: 1 })
-  const wrong = (line: number, message: string): ReadFile => ({
-    manifests: [],
-    findings: [{ severity: 'error', place: at(line), message }],
-  })
-  if (!parsed.ok)
-    return wrong(parsed.problem.line, `this is not YAML that a cluster can read: ${parsed.problem.message}`)
-  const { value } = parsed
-  if (parsed.empty || value === null) return { manifests: [], findings: [] }
-  if (!isTreeMap(value)) return wrong(1, `this is ${isList(value) ? 'a list' : `a ${typeof value}`}; ${MEANT}`)
-  if (file.endsWith('.json') && !('kind' in value) && !('apiVersion' in value))
-    return {
-      manifests: [],
-      findings: [{ severity: 'note', place: at(1), message: 'this JSON is no manifest; it was passed over' }],
-    }
-  return { manifests: manifestsOf(value, part, file), findings: [] }
+  if (part.onSeparatorLine !== undefined) {
+    const message = `invalid Yaml document separator: ${part.onSeparatorLine}`
+    return only(invalidYaml({ line: 1, message, says: message }, part, file))
+  }
+  const read = catchProblem(() => readDocuments(part, file))
+  return 'problem' in read ? only(invalidYaml(read.problem, part, file)) : read
 }
 
-export function readManifests(text: string, file: string): ReadFile {
-  const parts = splitYaml(text).map((part) => readPart(part, file))
-  return {
-    manifests: parts.flatMap(({ manifests }) => manifests),
-    findings: parts.flatMap(({ findings }) => findings),
-  }
-}
+/** Reads YAML documents, concatenated JSON objects or a JSON array of objects. Lists are replaced by their items. */
+export const readManifests = (text: string, file: string): ReadFile =>
+  combine(splitYaml(text).map((part) => readPart(part, file)))
