@@ -25,7 +25,7 @@ import { inOrder, type KindOrder, USUAL_ORDER } from './order.ts'
 import { changeOf, generatorOf, ownGenerators, ownTransformers, type Plugin, pluginIn } from './plugins.ts'
 import { followNames } from './references.ts'
 import { cloned, isRepository } from './remote.ts'
-import { identityText, type Resource, resourceText } from './resource.ts'
+import { identityText, type Resource, resourceText, withRevision } from './resource.ts'
 import { mergedSettings, NO_SETTINGS, type Settings, settingsWith, USUAL_SETTINGS } from './settings.ts'
 import { changeByValidator } from './validators.ts'
 import { withVariables } from './variables.ts'
@@ -125,7 +125,7 @@ const inside = (place: Place, path: string): Place => ({
 })
 
 const from = (resources: readonly Resource[], origin: TreeMap): readonly Resource[] =>
-  resources.map((one) => ({ ...one, origin }))
+  resources.map((one) => ({ ...one, origin, revisions: [{ object: one.object, origin }] }))
 
 function gatherRepository(place: Place, address: string): Gathered | Refusal {
   const found = cloned(place.session, address)
@@ -212,8 +212,8 @@ function withGenerated(place: Place, all: readonly Resource[], kustomization: Tr
 }
 
 /** What is left of nothing is gone. Everybody remembers who has been there. */
-const touched = (all: readonly Resource[], { origin }: Plugin): readonly Resource[] =>
-  all.map((one) => ({ ...one, changedBy: [...(one.changedBy ?? []), origin] }))
+const touched = (all: readonly Resource[], { origin, config }: Plugin): readonly Resource[] =>
+  all.map((one) => ({ ...withRevision(one, origin, config), changedBy: [...(one.changedBy ?? []), origin] }))
 
 /** All are configured before the first one works. */
 function transformed(place: Place, all: readonly Resource[], plugins: readonly Plugin[]) {
@@ -379,9 +379,19 @@ function problemWith({ client }: Session, path: string): Refusal | undefined {
 
 /** The objects that a directory stands for, in their order. */
 export function objectsOf(session: Session, path: string, options: BuildOptions = {}): readonly TreeMap[] | Refusal {
+  const built = buildResources(session, path, options)
+  return isRefusal(built) ? built : built.map(({ object }) => object)
+}
+
+/** The same objects, each with its origin and revisions. */
+export function buildResources(
+  session: Session,
+  path: string,
+  options: BuildOptions = {},
+): readonly Resource[] | Refusal {
   if (isRepository(path)) {
     const found = cloned(session, path)
-    return isRefusal(found) ? found : objectsOf(found.session, found.directory, options)
+    return isRefusal(found) ? found : buildResources(found.session, found.directory, options)
   }
   const { client } = session
   const directory = absolutePath(client, path)
@@ -405,5 +415,5 @@ export function objectsOf(session: Session, path: string, options: BuildOptions 
   if (isRefusal(order)) return order
   const sorted = order && !options.keepsOrder ? inOrder(resources, order) : resources
   const told = [...textsIn(kustomization.buildMetadata), ...(options.isManaged ? ['managedByLabel'] : [])]
-  return sorted.map((one) => noted(one, told))
+  return sorted.map((one) => ({ ...one, object: noted(one, told) }))
 }

@@ -20,6 +20,22 @@ export interface Resource {
   /** The file it is from, and who has changed it: annotations may tell. */
   readonly origin?: TreeMap
   readonly changedBy?: readonly TreeMap[]
+  /** The object as it was loaded and after each transformer that changed it. The checker derives source positions from these. */
+  readonly revisions?: readonly Revision[]
+}
+
+export interface Revision {
+  readonly object: TreeMap
+  readonly origin: TreeMap
+  /** The configuration of the transformer; absent in the first revision. */
+  readonly config?: TreeMap
+}
+
+/** Records the current object as a revision, unless the transformer left it unchanged. */
+export function withRevision(resource: Resource, origin: TreeMap, config: TreeMap): Resource {
+  const { object, revisions = [] } = resource
+  if (revisions.at(-1)?.object === object) return resource
+  return { ...resource, revisions: [...revisions, { object, origin, config }] }
 }
 
 const textAt = (object: TreeMap, ...path: readonly string[]): string => {
