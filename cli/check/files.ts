@@ -1,6 +1,7 @@
-/** The files that a check reads: those that were named, and in folders everything that ends like a manifest. */
-import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+/** The disk and standard input, as `kubefold check` reads them. A path that cannot be read is a usage error. */
+import { readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs'
+import { join, resolve, sep } from 'node:path'
+import type { FileInfo, FileTree } from '../../engine/check/sources/file-tree.ts'
 import { YAML_LIMIT } from '../../engine/std/yaml.ts'
 import { UsageProblem } from '../command.ts'
 
@@ -54,4 +55,70 @@ export function manifestFiles(names: readonly string[]): readonly ManifestFile[]
   if (paths.length === 0)
     throw new UsageProblem(`there are no manifests in ${names.join(', ')}: no file ends with ${ENDINGS.join(', ')}`)
   return [...new Set(paths)].map(readFile)
+}
+
+const withForwardSlashes = (path: string): string => path.split(sep).join('/')
+
+/** Errors that mean that there is no such file: a dangling or circular link, or a name that no file can have. */
+const ABSENT = ['ENOENT', 'ENOTDIR', 'ELOOP', 'ENAMETOOLONG', 'EINVAL', 'ERR_INVALID_ARG_VALUE']
+
+function stat(path: string): FileInfo | undefined {
+  try {
+    const stats = statSync(path, { throwIfNoEntry: false })
+    return (
+      stats && { isFolder: stats.isDirectory(), size: stats.size, isSpecial: !stats.isDirectory() && !stats.isFile() }
+    )
+  } catch (error) {
+    const { code = '', message } = error as NodeJS.ErrnoException
+    if (ABSENT.includes(code)) return undefined
+    throw new UsageProblem(`"${path}" cannot be read: ${message}`)
+  }
+}
+
+function realPath(path: string): string {
+  try {
+    return withForwardSlashes(realpathSync.native(path)).replace(/^\/*/, '/')
+  } catch {
+    return withForwardSlashes(resolve(path)).replace(/^\/*/, '/')
+  }
+}
+
+export const diskFiles: FileTree = {
+  stat,
+  list: (path) => explained(path, () => readdirSync(path)),
+  read: (path) => explained(path, () => readFileSync(path)),
+  realPath,
+  normalize: withForwardSlashes,
+  reject: (message) => {
+    throw new UsageProblem(message)
+  },
+}
+
+/** Reads from standard input, and waits while a non-blocking pipe is empty. Returns 0 at its end. */
+function readChunk(buffer: Uint8Array): number {
+  for (;;) {
+    try {
+      return readSync(0, buffer)
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException
+      if (code === 'EOF') return 0
+      if (code !== 'EAGAIN') throw error
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10)
+    }
+  }
+}
+
+const STDIN_LIMIT = 64 * MEBIBYTE
+
+/** All of standard input if `-` is among the paths; otherwise undefined. */
+export function readStandardInput(paths: readonly string[] = ['-']): Uint8Array | undefined {
+  if (!paths.includes('-')) return undefined
+  const [chunks, buffer] = [[] as Uint8Array[], new Uint8Array(64 * 1024)]
+  for (let total = 0; total <= STDIN_LIMIT; ) {
+    const size = explained('standard input', () => readChunk(buffer))
+    if (size === 0) return Buffer.concat(chunks)
+    chunks.push(buffer.slice(0, size))
+    total += size
+  }
+  throw new UsageProblem(`standard input is larger than ${STDIN_LIMIT / MEBIBYTE} MiB. Split it into several runs`)
 }

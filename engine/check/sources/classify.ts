@@ -1,0 +1,124 @@
+/** Tells Kubernetes manifests from the other YAML and JSON in a repository. */
+import { allServed } from '../../api/schema-table.ts'
+import { isMap, type TreeMap, treeAt } from '../../std/tree.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import type { Skipped } from './application.ts'
+
+export interface SourceFile {
+  readonly path: string
+  readonly text: string
+  readonly manifests: readonly Manifest[]
+  readonly findings: readonly Finding[]
+  readonly skipped: readonly Skipped[]
+  readonly hasCheck: boolean
+}
+
+const NOT_KUBERNETES = 'not a Kubernetes manifest'
+
+/** API groups of files that look like objects but configure a tool and are never sent to an API server. */
+const TOOL_GROUP = new RegExp(
+  `^(${[
+    'skaffold|builtin|kpt.dev|fn.kpt.dev|kind.x-k8s.io|kind.sigs.k8s.io|k3d.io|eksctl.io|kops.k8s.io|ctlptl.dev',
+    '(.+.)?config.k8s.io|kubeadm.k8s.io|audit.k8s.io|apiserver.k8s.io|admission.k8s.io|client.authentication.k8s.io',
+    'kuttl.dev|chainsaw.kyverno.io|cli.kyverno.io|(.+.)?backstage.io|viaduct.ai|deploy.cloud.google.com',
+    'controller-runtime.sigs.k8s.io|scorecard.operatorframework.io|clusterctl.cluster.x-k8s.io|meta.pkg.crossplane.io',
+    'krew.googlecontainertools.github.com|k0sctl.k0sproject.io|(kbld|vendir|imgpkg|kapp).k14s.io|garden.io|score.dev',
+  ]
+    .join('|')
+    .replace(/\.(?!\+)/g, '\\.')})(/|$)`,
+)
+
+const API_VERSION = /^([a-z0-9.-]+\/)?v\d+((alpha|beta)\d+)?$/
+
+const isBuiltInKind = (kind: unknown): boolean => allServed().some((served) => served.kind === kind)
+
+const isKubefold = ({ apiVersion }: TreeMap): boolean => String(apiVersion).startsWith('kubefold')
+
+const isCheckDocument = (object: TreeMap): boolean => isKubefold(object) && object.kind === 'Check'
+
+/** Why a document with an apiVersion is not for the cluster, if it is not. */
+function toolReason(object: TreeMap): string | undefined {
+  const { apiVersion, kind } = object
+  if (isKubefold(object)) return kind === 'Config' ? 'kubefold configuration' : undefined
+  if (apiVersion === 'v1' && kind === 'Config') return 'a kubeconfig file'
+  if (kind === 'Template' && 'objects' in object) return 'an OpenShift template'
+  const isLocal = treeAt(object, 'metadata', 'annotations', 'config.kubernetes.io/local-config') === 'true'
+  return isLocal || TOOL_GROUP.test(String(apiVersion)) ? `configuration of another tool (${apiVersion})` : undefined
+}
+
+/** A manifest that lacks its kind or apiVersion still counts, so that the omission is reported. */
+function looksLikeManifest(object: TreeMap): boolean {
+  const { apiVersion, kind, metadata } = object
+  const hasVersion = API_VERSION.test(String(apiVersion))
+  const hasBody = 'spec' in object || 'data' in object
+  if (isKubefold(object) || (isBuiltInKind(kind) && (apiVersion || metadata || hasBody))) return true
+  if (hasVersion) return isMap(metadata) || (hasBody && !/\..*\//.test(String(apiVersion)))
+  return apiVersion === undefined && hasBody && typeof treeAt(metadata, 'name') === 'string'
+}
+
+const TYPE_FIELD = /\b(apiVersion|kind|metadata)["']?\s*:/
+
+/** For text that does not parse: whether its top-level keys are those of a manifest. */
+function resemblesManifest(text: string): boolean {
+  const indent = /^\s*[{[]/.test(text) ? '(?:^|[{,])\\s*' : '^'
+  const field = (key: string): string | undefined =>
+    new RegExp(`${indent}["']?${key}["']?\\s*:[ \\t]*["']?([\\w./-]*)`, 'm').exec(text)?.[1]
+  const [apiVersion = '', kind] = [field('apiVersion'), field('kind')]
+  if (TOOL_GROUP.test(apiVersion)) return false
+  return isBuiltInKind(kind) || (API_VERSION.test(apiVersion) && (kind ?? field('metadata')) !== undefined)
+}
+
+const TEMPLATE_TAG = /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|%\{.*?\}/g
+
+/** Whether the syntax errors of a file are caused by template tags, and not by a mistake. */
+function failsOnTemplateTags(text: string, path: string): boolean {
+  if (/^(\{\{|\{%|<%|%\{)/m.test(text)) return true
+  const lines = text.split('\n').filter((line) => line.trim() === '' || line.replace(TEMPLATE_TAG, '').trim() !== '')
+  const plain = lines.join('\n').replace(TEMPLATE_TAG, 'x')
+  return plain !== text && !hasErrors(readManifests(plain, path).findings)
+}
+
+const hasErrors = (findings: readonly Finding[]): boolean => findings.some(({ severity }) => severity === 'error')
+
+/** Template tags in a name or in the image of a built-in workload parse as YAML, but no cluster accepts them. */
+function hasTemplatedField({ object }: Manifest): boolean {
+  const names = [treeAt(object, 'metadata', 'name'), treeAt(object, 'metadata', 'namespace')]
+  if (names.some((name) => /\{\{|<%/.test(String(name)))) return true
+  const containers = treeAt(object, 'spec', 'template', 'spec', 'containers') ?? treeAt(object, 'spec', 'containers')
+  return Array.isArray(containers) && containers.some((one) => String(treeAt(one, 'image')).includes('{{'))
+}
+
+const YTT_DIRECTIVE = /^#@ ?(load\(|data\/|overlay\/)|: #@ /m
+
+export const skippedFile = (path: string, reason: string): SourceFile => ({
+  path,
+  text: '',
+  manifests: [],
+  findings: [],
+  skipped: [{ file: path, reason }],
+  hasCheck: false,
+})
+
+/** Reads a file. One that the user named (`isNamed`) is never skipped because of a syntax error. */
+export function classifyFile(path: string, text: string, isNamed: boolean): SourceFile {
+  if (!isNamed && !TYPE_FIELD.test(text)) return skippedFile(path, text.trim() === '' ? 'empty' : NOT_KUBERNETES)
+  const read = readManifests(text, path)
+  const reasons = read.manifests.map(({ object }) => toolReason(object))
+  const manifests = read.manifests.filter((_, index) => reasons[index] === undefined)
+  const findings = read.findings.filter(({ severity }) => severity !== 'note')
+  const hasCheck =
+    manifests.some(({ object }) => isCheckDocument(object)) ||
+    (hasErrors(findings) && /^apiVersion: *kubefold/m.test(text) && /^kind: *Check\b/m.test(text))
+  const isKubernetes =
+    manifests.some(({ object }) => looksLikeManifest(object)) ||
+    (hasErrors(findings) && (isNamed || hasCheck || resemblesManifest(text)))
+  if (!isKubernetes) return skippedFile(path, reasons.find(Boolean) ?? NOT_KUBERNETES)
+  const isTemplate = (): boolean =>
+    YTT_DIRECTIVE.test(text) ||
+    manifests.some(hasTemplatedField) ||
+    (hasErrors(findings) && failsOnTemplateTags(text, path))
+  if (!isNamed && !hasCheck && isTemplate()) return skippedFile(path, 'a template of another tool')
+  const skipped = [...new Set(reasons)].flatMap((reason) => (reason ? [{ file: path, reason }] : []))
+  return { path, text, manifests, findings, skipped, hasCheck }
+}

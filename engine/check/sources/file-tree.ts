@@ -1,0 +1,59 @@
+/** The read-only file system from which sources are loaded. Paths use forward slashes and may be relative to the working directory. */
+import { strToU8 } from 'fflate'
+import { cleanPath } from '../../kubectl/paths.ts'
+
+export interface FileInfo {
+  readonly isFolder: boolean
+  readonly size: number
+  /** A pipe, socket or device. It is read only if the user names it. */
+  readonly isSpecial?: boolean
+}
+
+export interface FileTree {
+  /** Follows symbolic links. Undefined if the path does not exist. */
+  readonly stat: (path: string) => FileInfo | undefined
+  /** The names in a folder, in any order. */
+  readonly list: (path: string) => readonly string[]
+  readonly read: (path: string) => Uint8Array
+  /** The absolute path with symbolic links resolved. It starts with a slash on every platform: `/C:/work`. */
+  readonly realPath: (path: string) => string
+  /** Converts a path as the user typed it to forward slashes. */
+  readonly normalize: (path: string) => string
+  /** Throws the caller's usage error, for a path that the user named and that cannot be used. */
+  readonly reject: (message: string) => never
+}
+
+export const isFolder = (files: FileTree, path: string): boolean => files.stat(path)?.isFolder === true
+
+export const isFile = (files: FileTree, path: string): boolean => files.stat(path)?.isFolder === false
+
+export const sortedNames = (files: FileTree, folder: string): readonly string[] => files.list(folder).toSorted()
+
+/** A file tree in memory. Relative paths start at `workingDirectory`. */
+export function memoryFiles(contents: Readonly<Record<string, string | Uint8Array>>, workingDirectory = '/'): FileTree {
+  const realPath = (path: string): string => cleanPath(path.startsWith('/') ? path : `${workingDirectory}/${path}`)
+  const files = new Map<string, Uint8Array>()
+  const folders = new Map<string, Set<string>>([['/', new Set()]])
+  for (const [path, content] of Object.entries(contents)) {
+    files.set(realPath(path), typeof content === 'string' ? strToU8(content) : content)
+    const names = realPath(path).split('/').slice(1)
+    for (const [depth, name] of names.entries()) {
+      const folder = `/${names.slice(0, depth).join('/')}`
+      folders.set(folder, (folders.get(folder) ?? new Set<string>()).add(name))
+    }
+  }
+  const reject = (message: string): never => {
+    throw new Error(message)
+  }
+  return {
+    stat: (path) => {
+      const file = files.get(realPath(path))
+      return file || folders.has(realPath(path)) ? { isFolder: !file, size: file?.length ?? 0 } : undefined
+    },
+    list: (path) => [...(folders.get(realPath(path)) ?? [])],
+    read: (path) => files.get(realPath(path)) ?? reject(`there is no file or folder "${path}"`),
+    realPath,
+    normalize: (path) => path,
+    reject,
+  }
+}

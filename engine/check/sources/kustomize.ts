@@ -1,0 +1,107 @@
+/** Builds a kustomization, and turns a failed build into a finding at the line that caused it. */
+import { buildResources } from '../../kubectl/kustomize/build.ts'
+import { isRefusal, messageOf } from '../../kubectl/refusal.ts'
+import { nothingSaid, type Session } from '../../kubectl/session.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import type { Finding, Place } from '../manifests/finding.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import { failed, type Loaded, notChecked } from './application.ts'
+import { isGitIgnored } from './exclusions.ts'
+import { type FileTree, isFile } from './file-tree.ts'
+import { locatedResources } from './kustomize-positions.ts'
+import type { Reference } from './kustomize-references.ts'
+import { type OfflineClient, offlineClient } from './offline-client.ts'
+import { placeOfTexts, startOf } from './positions.ts'
+import { textOf } from './text.ts'
+import { kustomizationFile } from './walk.ts'
+
+const RULE = 'kustomize-build'
+
+const placeOfReference = (files: FileTree, { file, field, entry }: Reference): Place =>
+  placeOfTexts(file, textOf(files, file), [`${field}:`, entry])
+
+const pipeFix = (folder: string, flags = ''): string =>
+  `Build it with kustomize and check the output: kustomize build ${flags}${folder} | kubefold check -`
+
+function referenceFinding(files: FileTree, root: string, reference: Reference): Finding {
+  const { folder, field, entry, path, state } = reference
+  const place = placeOfReference(files, reference)
+  if (state === 'remote') {
+    const message = `${field}: "${entry}" is remote and kubefold does not use the network, so ${root} was not checked`
+    return notChecked(RULE, place, message, pipeFix(root, field === 'helmCharts' ? '--enable-helm ' : ''))
+  }
+  if (isGitIgnored(files, folder, entry)) {
+    const message = `${field}: "${entry}" does not exist and is ignored by git, so ${root} was not checked`
+    return notChecked(RULE, place, message, `Create ${path} before the check. Dummy values are enough.`)
+  }
+  const fix = `Create ${path}, or correct or remove the entry.`
+  return { severity: 'error', rule: RULE, place, message: `${field}: "${entry}" does not exist`, fix }
+}
+
+/** The prefixes with which kustomize reports each folder that led to an error. */
+const CONTEXT =
+  /^[\s\S]*(?:recursed accumulation of path|couldn't make target for path|recursed merging from path) '([^']*)': /
+const NOISE =
+  /accumulating (resources|components): |accumulation err='|accumulateDirectory: "|': must build at directory: '[^']*': file is not directory|"$/g
+
+/** The line of a kustomization that an error is most likely about. */
+function placeOfCause(file: string, text: string, cause: string): Place {
+  const line = /^invalid Kustomization: yaml: line (\d+)/.exec(cause)?.[1]
+  if (line) return startOf(file, Number(line))
+  const quoted = [...cause.matchAll(/["']([^"'\s]+)["']|\/([\w-]+)\.[\w[]|name ([\w.-]+)/g)]
+  const word = quoted.map((match) => match[1] ?? match[2] ?? match[3]!).find((one) => text.includes(one))
+  return placeOfTexts(file, text, [word ?? (/patch|operation/i.test(cause) ? 'patches' : '')])
+}
+
+function buildFindings(
+  files: FileTree,
+  client: OfflineClient,
+  root: string,
+  references: readonly Reference[],
+  error: string,
+): readonly Finding[] {
+  const inner = CONTEXT.exec(error)?.[1]
+  const file =
+    kustomizationFile(files, inner ? client.shownPath(inner) : root) ?? kustomizationFile(files, root) ?? root
+  const cause = error
+    .replace(CONTEXT, '')
+    .replace(NOISE, '')
+    .replaceAll(`${client.workingDirectory}/`, `${root}/`)
+    .trim()
+  const own = references.filter((one) => one.file === file && isFile(files, one.path))
+  const target = /\/([\w-]+)\.[\w[]/.exec(cause)?.[1]
+  const blamed =
+    own.find(({ entry }) => cause.includes(entry)) ??
+    own.find(({ field, path }) => field.startsWith('patches') && textOf(files, path).includes(`name: ${target}`))
+  const syntax = blamed && /yaml: /i.test(cause) ? readManifests(textOf(files, blamed.path), blamed.path).findings : []
+  if (syntax.length > 0) return syntax
+  const place = blamed ? placeOfReference(files, blamed) : placeOfCause(file, textOf(files, file), cause)
+  if (/external plugins disabled|not modelled/.test(cause)) {
+    const fix = pipeFix(root, '--enable-alpha-plugins --enable-exec ')
+    return [notChecked(RULE, place, `${root} was not checked, because kubefold does not run plugins: ${cause}`, fix)]
+  }
+  const [first, ...because] = cause.replace(/ with config: `[\s\S]*?`/, '').split('\n')
+  const message = `kustomize cannot build ${root}: ${first}`
+  return [{ severity: 'error', rule: RULE, place, message, ...(because.length > 0 && { because }) }]
+}
+
+const CHARTS = { command: 'helm', apiVersions: [], kubeVersion: '', isDebugged: false }
+
+export function loadKustomization(files: FileTree, root: string, references: readonly Reference[]): Loaded {
+  const absent = references.filter(({ state }) => state !== 'present')
+  if (absent.length > 0) return failed(absent.map((one) => referenceFinding(files, root, one)))
+  const client = offlineClient(files, root)
+  // A build reads no flags: they only describe the connection to a cluster.
+  const session = { client, commandPath: 'kustomize build', said: nothingSaid() } as unknown as Session
+  const strict = buildResources(session, '.', { charts: CHARTS })
+  const leavesRoot = isRefusal(strict) && messageOf(strict).includes('security; file')
+  const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, isFree: true }) : strict
+  if (isRefusal(built)) return failed(buildFindings(files, client, root, references, messageOf(built)))
+  const assumption: Assumption = {
+    topic: 'input',
+    subject: root,
+    message: 'reads files outside its folder; built with --load-restrictor LoadRestrictionsNone, as Flux does',
+    place: startOf(kustomizationFile(files, root) ?? root),
+  }
+  return { manifests: locatedResources(files, root, built), findings: [], assumptions: leavesRoot ? [assumption] : [] }
+}

@@ -1,0 +1,99 @@
+/** What an object provides to other objects and what it needs from them. Discovery joins folders along these links. */
+import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+
+const textAt = (value: unknown, ...path: readonly string[]): string => {
+  const found = treeAt(value, ...path)
+  return typeof found === 'string' ? found : ''
+}
+
+const CLUSTER_SCOPED = /^(Namespace|PersistentVolume|CustomResourceDefinition|Cluster.*|.*Class)$/
+
+const keyOf = (kind: string, namespace: string, name: string): string =>
+  `${kind} ${CLUSTER_SCOPED.test(kind) ? '' : `${namespace || 'default'}/`}${name}`
+
+export const namespaceOf = (object: TreeMap): string => textAt(object, 'metadata', 'namespace')
+
+const groupOf = (object: TreeMap): string => textAt(object, 'apiVersion').replace(/\/?[^/]*$/, '')
+
+/** `Deployment default/web`, with the group of a custom resource in front. Undefined for an object without a name. */
+export function identityOf(object: TreeMap): string | undefined {
+  const [name, group] = [textAt(object, 'metadata', 'name'), groupOf(object)]
+  const prefix = group.includes('.') && !group.endsWith('.k8s.io') ? `${group}/` : ''
+  return name === '' ? undefined : prefix + keyOf(textAt(object, 'kind'), namespaceOf(object), name)
+}
+
+function labelKeys(labels: Tree | undefined, namespace: string): readonly string[] {
+  const pairs = Object.entries(isMap(labels) ? labels : {})
+  return pairs.flatMap(([key, value]) =>
+    typeof value === 'string' ? keyOf('label', namespace, `${key}=${value}`) : [],
+  )
+}
+
+export function providedBy(object: TreeMap): readonly string[] {
+  const { kind, spec } = object
+  const labels = kind === 'Pod' ? treeAt(object, 'metadata', 'labels') : treeAt(spec, 'template', 'metadata', 'labels')
+  const defined = `kind ${textAt(spec, 'group')}/${textAt(spec, 'names', 'kind')}`
+  return [
+    identityOf(object) ?? [],
+    kind === 'CustomResourceDefinition' ? defined : [],
+    labelKeys(labels, namespaceOf(object)),
+  ].flat()
+}
+
+/** Fields that refer to an object, by a string or by a mapping with a `name`, and the kind of that object. */
+const REFERENCES: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    ConfigMap: 'configMap configMapRef configMapKeyRef',
+    Secret: 'secret secretName secretRef secretKeyRef imagePullSecrets',
+    ServiceAccount: 'serviceAccount serviceAccountName',
+    PersistentVolumeClaim: 'claimName',
+    PersistentVolume: 'volumeName',
+    Service: 'service serviceName backendRefs',
+    Gateway: 'parentRefs',
+    StorageClass: 'storageClassName',
+    PriorityClass: 'priorityClassName',
+    IngressClass: 'ingressClassName',
+    RuntimeClass: 'runtimeClassName',
+  }).flatMap(([kind, fields]) => fields.split(' ').map((field) => [field, kind] as const)),
+)
+
+export interface Needs {
+  /** Objects that are referred to by name. */
+  readonly objects: Set<string>
+  /** Weaker evidence: labels in selectors, and words that may be the host name of a Service. */
+  readonly hints: Set<string>
+}
+
+function addHosts(text: string, namespace: string, { hints }: Needs): void {
+  for (const word of text.slice(0, 2000).match(/[a-z][a-z0-9.-]+/g) ?? []) {
+    const [name = '', domain = namespace] = word.split('.')
+    hints.add(keyOf('Service', domain, name))
+  }
+}
+
+function collect(value: Tree | undefined, field: string, namespace: string, needs: Needs): void {
+  if (isList(value)) {
+    for (const item of value) collect(item, field, namespace, needs)
+    return
+  }
+  const name = typeof value === 'string' ? value : textAt(value, 'name')
+  const kind = textAt(value, 'kind') || REFERENCES.get(field)
+  if (kind && name) needs.objects.add(keyOf(kind, textAt(value, 'namespace') || namespace, name))
+  if (typeof value === 'string' && /^(value|args|command)$/.test(field)) addHosts(value, namespace, needs)
+  if (/^(selector|matchLabels)$/.test(field)) for (const key of labelKeys(value, namespace)) needs.hints.add(key)
+  if (isMap(value)) for (const key of Object.keys(value)) collect(value[key], key, namespace, needs)
+}
+
+export function needsOf(objects: readonly TreeMap[]): Needs {
+  const needs: Needs = { objects: new Set(), hints: new Set() }
+  for (const object of objects) {
+    const { kind, data } = object
+    const namespace = namespaceOf(object)
+    if (namespace !== '') needs.objects.add(keyOf('Namespace', '', namespace))
+    needs.objects.add(`kind ${groupOf(object)}/${textAt(object, 'kind')}`)
+    if (kind === 'CustomResourceDefinition') continue
+    for (const field of ['spec', 'roleRef', 'subjects']) collect(object[field], field, namespace, needs)
+    if (kind === 'ConfigMap' && isMap(data)) collect(Object.values(data) as Tree, 'value', namespace, needs)
+  }
+  return needs
+}

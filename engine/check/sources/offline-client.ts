@@ -1,0 +1,44 @@
+/** The environment in which kustomize and Helm run for the checker: a file tree, no cluster and no network. */
+import { helm } from '../../helm/helm.ts'
+import type { Client, FileContent } from '../../kubectl/client.ts'
+import { drawing } from '../../std/draw.ts'
+import { type FileTree, isFile, isFolder, sortedNames } from './file-tree.ts'
+import { join, relative } from './paths.ts'
+import { decodeText } from './text.ts'
+
+/** 2026-01-01T00:00:00Z, so that templates that call `now` render the same in every run. */
+export const RENDER_TIME = 1_767_225_600_000
+
+export interface OfflineClient extends Client {
+  /** Converts an absolute path, as kustomize uses it, to one that starts as the user typed it. */
+  readonly shownPath: (path: string) => string
+}
+
+export function offlineClient(files: FileTree, folder: string): OfflineClient {
+  const workingDirectory = files.realPath(folder)
+  const shownPath = (path: string): string => join(folder, relative(workingDirectory, path))
+  const temporary = new Map<string, string>()
+  const read = (path: string): FileContent | undefined => {
+    if (!isFile(files, shownPath(path))) return temporary.get(path)
+    const bytes = files.read(shownPath(path))
+    return decodeText(bytes) ?? [...bytes]
+  }
+  const client: OfflineClient = {
+    now: 0,
+    nowUnix: RENDER_TIME,
+    draw: drawing(1),
+    send: () => ({ code: 0, body: 'kubefold check does not use the network' }),
+    files: {
+      read,
+      list: (path) => (isFolder(files, shownPath(path)) ? sortedNames(files, shownPath(path)) : undefined),
+      write: (path, content) => void temporary.set(path, content),
+      remove: (path) => void temporary.delete(path),
+      makeDirectory: () => undefined,
+    },
+    env: {},
+    workingDirectory,
+    helm: (args) => helm(args, client),
+    shownPath,
+  }
+  return client
+}

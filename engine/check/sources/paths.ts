@@ -1,0 +1,34 @@
+/** Operations on paths with forward slashes. None of them touches a file. */
+import { cleanPath } from '../../kubectl/paths.ts'
+
+/** Removes `.`, `..` and repeated slashes, but keeps the two slashes that start a Windows network path. */
+export const clean = (path: string): string => (/^\/\/[^/]/.test(path) ? `/${cleanPath(path)}` : cleanPath(path))
+
+export const join = (folder: string, path: string): string =>
+  clean(/^(\/|[A-Za-z]:\/)/.test(path) ? path : `${folder === '/' ? '' : folder}/${path}`)
+
+export const parentOf = (path: string): string => join(path, '..')
+
+export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
+export const segmentsOf = (path: string): readonly string[] =>
+  path.split('/').filter((segment) => segment !== '' && segment !== '.')
+
+/** The number of leading segments that two paths share. */
+export function sharedDepth(one: readonly string[], other: readonly string[]): number {
+  const index = one.findIndex((segment, at) => segment !== other[at])
+  return index < 0 ? one.length : index
+}
+
+/** The path that leads from one absolute path to another; empty if they are the same. */
+export function relative(from: string, to: string): string {
+  const [start, end] = [segmentsOf(from), segmentsOf(to)]
+  const depth = sharedDepth(start, end)
+  return [...start.slice(depth).map(() => '..'), ...end.slice(depth)].join('/')
+}
+
+export function commonFolder(folders: readonly string[]): string {
+  const [first = [], ...others] = folders.map((folder) => folder.split('/'))
+  const depth = others.reduce((least, other) => Math.min(least, sharedDepth(first, other)), first.length)
+  return first.slice(0, depth).join('/') || '.'
+}

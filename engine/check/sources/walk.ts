@@ -1,0 +1,89 @@
+/** Walks a folder and lists the charts, the kustomizations and the YAML and JSON files in it. */
+import { gitignoreIn, gitignoresAbove, matches, type Rules } from './exclusions.ts'
+import { type FileTree, isFile, sortedNames } from './file-tree.ts'
+import { join } from './paths.ts'
+import { textOf } from './text.ts'
+
+export const KUSTOMIZATION_FILES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+
+export interface FoundFile {
+  readonly path: string
+  /** The chart whose folder holds the file, if one does. */
+  readonly chart?: string | undefined
+}
+
+export interface Inventory {
+  readonly charts: string[]
+  readonly kustomizations: string[]
+  readonly files: FoundFile[]
+  /** Real paths, so that a symbolic link neither repeats a file nor leads in a circle. */
+  readonly visited: Set<string>
+}
+
+export const emptyInventory = (): Inventory => ({ charts: [], kustomizations: [], files: [], visited: new Set() })
+
+const MANIFEST_NAME = /\.(ya?ml|json)$/i
+const CHART_CONTENT = /^(templates|charts|crds|(Chart|requirements|values)\.yaml|values\.schema\.json)$/
+const DEPLOYMENT_FOLDER = /^\.(k8s|kubernetes|kubefold|deploy(ments?)?|helm|charts?|kustomize|manifests|gitops|infra)$/
+const NPM_CONTENT: readonly string[] = ['node_modules', 'package.json', 'package-lock.json']
+
+const isHidden = (name: string): boolean =>
+  NPM_CONTENT.includes(name) || (name.startsWith('.') && !DEPLOYMENT_FOLDER.test(name))
+
+/** On a file system that ignores case, `chart.yaml` may be an ordinary manifest. */
+export const isChart = (files: FileTree, folder: string): boolean =>
+  isFile(files, join(folder, 'Chart.yaml')) && !/^kind:/m.test(textOf(files, join(folder, 'Chart.yaml')))
+
+export const kustomizationFile = (files: FileTree, folder: string): string | undefined =>
+  KUSTOMIZATION_FILES.map((name) => join(folder, name)).find((path) => isFile(files, path))
+
+const isGoVendorFolder = (files: FileTree, path: string): boolean =>
+  /(^|\/)vendor$/.test(path) && isFile(files, join(path, 'modules.txt'))
+
+interface Walk {
+  readonly files: FileTree
+  readonly excludes: readonly Rules[]
+  readonly inventory: Inventory
+  /** Symbolic links are followed last, so that a file is reported under its own path. */
+  readonly links: (() => void)[]
+}
+
+function visitFolder(walk: Walk, folder: string, inherited: readonly Rules[], outerChart?: string): void {
+  const { files, excludes, inventory } = walk
+  const realFolder = files.realPath(folder)
+  if (inventory.visited.has(realFolder)) return
+  inventory.visited.add(realFolder)
+  const gitignores = [...inherited, ...gitignoreIn(files, folder)]
+  const isExcluded = (name: string, isFolder: boolean): boolean =>
+    [gitignores, ...excludes.map((rules) => [rules])].some((rules) => matches(rules, join(realFolder, name), isFolder))
+  const chart = isChart(files, folder) ? folder : outerChart
+  if (chart === folder && !isExcluded('Chart.yaml', false)) inventory.charts.push(folder)
+  const names = sortedNames(files, folder).filter((name) => !isHidden(name))
+  if (chart !== folder && names.some((name) => KUSTOMIZATION_FILES.includes(name) && !isExcluded(name, false)))
+    inventory.kustomizations.push(folder)
+  for (const name of names) {
+    if (KUSTOMIZATION_FILES.includes(name) || (chart === folder && CHART_CONTENT.test(name))) continue
+    const path = join(folder, name)
+    const info = files.stat(path)
+    if (!info || info.isSpecial || !(info.isFolder || MANIFEST_NAME.test(name))) continue
+    if (isExcluded(name, info.isFolder) || isGoVendorFolder(files, path)) continue
+    const visit = (): void =>
+      info.isFolder ? visitFolder(walk, path, gitignores, chart) : addFile(files, inventory, { path, chart })
+    if (files.realPath(path) === join(realFolder, name)) visit()
+    else if (!`${realFolder}/`.startsWith(`${files.realPath(path).replace(/\/$/, '')}/`)) walk.links.push(visit)
+  }
+}
+
+function addFile(files: FileTree, { visited, files: found }: Inventory, file: FoundFile): void {
+  const realPath = files.realPath(file.path)
+  if (!visited.has(realPath)) found.push(file)
+  visited.add(realPath)
+}
+
+/** Adds the contents of a folder to the inventory. A folder that the user names is read even if git ignores it. */
+export function walkFolder(files: FileTree, folder: string, excludes: readonly Rules[], inventory: Inventory): void {
+  const above = gitignoresAbove(files, folder)
+  const walk: Walk = { files, excludes, inventory, links: [] }
+  visitFolder(walk, folder, matches(above, files.realPath(folder), true) ? [] : above)
+  for (const follow of walk.links) follow()
+}
