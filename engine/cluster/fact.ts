@@ -7,6 +7,7 @@ import type { Key } from '../api/object.ts'
 import type { Ask } from '../client/controller.ts'
 import type { MachineFact } from '../machine/fact.ts'
 import type { ImageSettings } from '../machine/runtime/image-settings.ts'
+import type { MachineSpecification } from '../machine/slice.ts'
 import type { SchedulerFact } from '../scheduler/fact.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlaneFact } from './control-plane/slice.ts'
@@ -86,7 +87,14 @@ export interface ImagesFact {
   readonly settings: ImageSettings
 }
 
+/** A new machine boots and joins the cluster. */
+export interface MachineAddedFact {
+  readonly type: 'machine/added'
+  readonly specification: MachineSpecification
+}
+
 export type Fact =
+  | MachineAddedFact
   | ImagesFact
   | ControllerFact
   | HttpFact

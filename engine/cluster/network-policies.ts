@@ -24,6 +24,7 @@ const AGENT = 'kube-network-policies'
 
 /** Whether the agent runs on a machine: a Pod on its own network, like all that look after a node. */
 function isEnforcing(machine: Machine): boolean {
+  if (machine.isStandIn) return true
   let found = false
   visitSorted(machine.pods, ({ pod }, uid) => {
     if (pod.spec.hostNetwork)

@@ -5,6 +5,7 @@
 
 import { part } from '../std/part.ts'
 import { hasSorted } from '../std/sorted.ts'
+import { addMachine } from './add-machine.ts'
 import { announce } from './announce.ts'
 import { onAskArrived, onCohortDelivered, onMachineFact, onSchedulerFact } from './components.ts'
 import { configureImages } from './configure-images.ts'
@@ -33,6 +34,8 @@ function happen(world: World, fact: Fact): World {
       return controlPlane().onControlPlaneEvent(world, fact.event)
     case 'images/configured':
       return configureImages(world, fact.settings)
+    case 'machine/added':
+      return addMachine(world, fact.specification)
     case 'http/arrived':
       return frontDoor().onHttpFact(world, fact)
     case 'line/entered':

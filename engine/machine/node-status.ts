@@ -35,6 +35,7 @@ const amounts = (machine: Machine, memory: string, ephemeral: string): Readonly<
   'hugepages-2Mi': '0',
   memory,
   pods: String(machine.capacity.pods),
+  ...machine.capacity.extended,
 })
 
 const condition = (
@@ -104,7 +105,7 @@ const listing = remembered(({ repository, digest, names, sizeBytes }: ImageOnDis
 }))
 
 /** What may be another whenever the kubelet speaks, beside how the machine is. */
-export const changingStatus = ({ identity, kubelet, images }: Machine): NodeStatus => ({
+export const changingStatus = ({ identity, kubelet, images, labels }: Machine): NodeStatus => ({
   nodeInfo: {
     machineID: identity.machineId,
     systemUUID: identity.machineId,
@@ -114,8 +115,8 @@ export const changingStatus = ({ identity, kubelet, images }: Machine): NodeStat
     containerRuntimeVersion: 'containerd://2.4.2',
     kubeletVersion: kubelet.version ?? 'v1.36.3',
     kubeProxyVersion: '',
-    operatingSystem: 'linux',
-    architecture: 'amd64',
+    operatingSystem: labels['kubernetes.io/os'] ?? 'linux',
+    architecture: labels['kubernetes.io/arch'] ?? 'amd64',
   },
   ...(images.size > 0 && { images: imagesBySize(images).map(listing) }),
 })

@@ -36,6 +36,8 @@ export interface Capacity {
   readonly memoryBytes: number
   readonly ephemeralBytes: number
   readonly pods: number
+  /** Extended resources and huge pages, as quantities. */
+  readonly extended?: Readonly<Record<string, string>>
 }
 
 /** One image is fetched at a time; the others wait in line. */
@@ -84,6 +86,11 @@ export interface Machine {
   /** The pods that its kubelet found in files; absent where nobody ever put one there. */
   readonly manifests?: readonly Pod[]
   readonly network: MachineNetwork
+  /**
+   * It stands in for a node of the user's cluster, whose set-up is unknown. It provides what Pods ask of a host (paths,
+   * volume plugins, runtime handlers, seccomp profiles, sysctls) and enforces NetworkPolicies without an agent.
+   */
+  readonly isStandIn?: true
 }
 
 /** Whole numbers: thousandths of a CPU, bytes, pods. */
@@ -125,6 +132,8 @@ export interface MachineSpecification {
   /** Texts of files that it has from the start, by path: `/etc/kubernetes/manifests/web.yaml`. */
   readonly files?: Readonly<Record<string, string>>
   readonly bare?: true
+  readonly extendedResources?: Capacity['extended']
+  readonly isStandIn?: true
 }
 
 const GIB = 1024 ** 3
@@ -160,6 +169,7 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
     memoryBytes: specification.memoryBytes ?? 8 * GIB,
     ephemeralBytes: specification.ephemeralBytes ?? 40 * GIB,
     pods: specification.pods ?? 110,
+    ...(specification.extendedResources && { extended: specification.extendedResources }),
   },
   labels: specification.labels ?? {},
   taints: specification.taints ?? [],
@@ -183,6 +193,7 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
   ...(specification.files && { manifests: [] }),
   ...(specification.bare && { bare: true }),
   network: machineNetwork(specification.name, specification.address, WIRE),
+  ...(specification.isStandIn && { isStandIn: true }),
 })
 
 /** Kubelets of different machines list at different moments of the second. */

@@ -10,6 +10,9 @@ import { sha256 } from '../std/digests.ts'
 
 type Driven = NonNullable<NonNullable<PersistentVolume['spec']>['csi']>
 
+/** The name of the simulated CSI driver. */
+export const DISK_DRIVER = 'disk.csi.example.com'
+
 /** As Nodes call it. */
 export const volumeNameOn = ({ driver, volumeHandle }: Driven): string => `kubernetes.io/csi/${driver}^${volumeHandle}`
 

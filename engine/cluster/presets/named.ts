@@ -34,6 +34,7 @@ export const HOME_FILES: Readonly<Record<string, string>> = {
 }
 
 export const PRESETS: Readonly<Record<string, Preset>> = {
+  'no-nodes': { nodes: 0, files: HOME_FILES },
   'one-node': { nodes: 1, files: HOME_FILES },
   'two-nodes': { nodes: 2, files: HOME_FILES },
   'three-nodes': { nodes: 3, files: HOME_FILES },

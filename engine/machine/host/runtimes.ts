@@ -48,7 +48,7 @@ const typeFor = (turn: Turn, pod: Pod): string | undefined =>
 /** Why there is no sandbox for a Pod with a runtime class, in the words of containerd. */
 export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | undefined {
   const handler = handlerOf(turn, pod)
-  if (handler === 'runc') return undefined
+  if (handler === 'runc' || turn.machine.isStandIn) return undefined
   const type = typeFor(turn, pod)
   if (type === undefined) return `failed to get sandbox runtime: no runtime for "${handler}" is configured`
   const program = programOf(type)

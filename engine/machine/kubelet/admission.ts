@@ -16,8 +16,8 @@ import type { Failure } from './pod-record.ts'
 
 export function admissionProblem(turn: Turn, pod: Pod): Failure | undefined {
   return (
-    (pod.spec.os && seldom().systemProblem(pod)) ??
-    (pod.spec.securityContext?.sysctls && seldom().sysctlProblem(pod)) ??
+    (pod.spec.os && seldom().systemProblem(turn, pod)) ??
+    (pod.spec.securityContext?.sysctls && seldom().sysctlProblem(turn, pod)) ??
     roomProblem(turn, pod) ??
     selectorProblem(turn, pod) ??
     (hostPortsOf(pod).length > 0 ? seldom().portProblem(turn, pod) : undefined)

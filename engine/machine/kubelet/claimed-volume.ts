@@ -9,7 +9,7 @@
 import { keyFor } from '../../api/object.ts'
 import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../api/types.generated.ts'
 import { deleteSorted, getSorted, setSorted, visitSorted } from '../../std/sorted.ts'
-import { attachmentName, directoryOf, volumeNameOn } from '../../storage/disks.ts'
+import { attachmentName, DISK_DRIVER, directoryOf, volumeNameOn } from '../../storage/disks.ts'
 import { noFiles, textFile } from '../runtime/file-tree.ts'
 import type { Turn } from '../turn.ts'
 import type { MissingReference } from './environment.ts'
@@ -57,6 +57,7 @@ function diskOf(turn: Turn, name: string, csi: Driven): Volume | MissingReferenc
   const node = turn.machine.name
   const drivers = turn.at.view.get<CSINode>('csinodes.storage.k8s.io', node)?.spec.drivers ?? []
   if (!drivers.some((driver) => driver.name === csi.driver)) {
+    if (turn.machine.isStandIn && csi.driver !== DISK_DRIVER) return { name, emptyDir: {} }
     const why = `driver name ${csi.driver} not found in the list of registered CSI drivers`
     return { problem: `MountVolume.MountDevice failed for volume "${name}" : kubernetes.io/csi: ${why}` }
   }
@@ -83,7 +84,7 @@ export function behindClaim(turn: Turn, { metadata }: Pod, volume: Volume, claim
   if (csi) return diskOf(turn, name, csi)
   if (!local)
     return { name, ...Object.fromEntries(Object.entries(rest).filter(([field]) => !ABOUT_A_VOLUME.has(field))) }
-  if (isOnHost(turn, local.path)) return { name, hostPath: { path: local.path } }
+  if (turn.machine.isStandIn || isOnHost(turn, local.path)) return { name, hostPath: { path: local.path } }
   const problem = `MountVolume.NewMounter initialization failed for volume "${name}" : path "${local.path}" does not exist`
   return { problem }
 }

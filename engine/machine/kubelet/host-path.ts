@@ -26,7 +26,7 @@ const matchesType = (node: FileNode | undefined, type: string): boolean =>
 
 export function hostPathProblem(turn: Turn, { path, type }: HostPath): MissingReference | undefined {
   const kind = type && KIND_NAMES[type]
-  if (!kind || matchesType(hostNode(turn, path), type)) return undefined
+  if (!kind || turn.machine.isStandIn || matchesType(hostNode(turn, path), type)) return undefined
   return { problem: `hostPath type check failed: ${path} is not a ${kind}` }
 }
 
@@ -38,7 +38,7 @@ export const isOnHost = (turn: Turn, path: string): boolean => hostNode(turn, pa
 export function makeHostPath(turn: Turn, { path, type }: HostPath): void {
   const plain = normalPath(path)
   if (hostNode(turn, plain)) return
-  if (type === 'FileOrCreate') putHost(turn, plain, textFile('', 0o644, turn.at.now))
+  if (type === 'FileOrCreate' || type === 'File') putHost(turn, plain, textFile('', 0o644, turn.at.now))
   else
     for (const part of ancestors(plain)) if (!hostNode(turn, part)) putHost(turn, part, directory(0o755, turn.at.now))
 }

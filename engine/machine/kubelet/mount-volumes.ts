@@ -12,7 +12,7 @@ import { ancestors, directory, type Files, link, noFiles, parentOf, textFile } f
 import { readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
 import { isMissing, type MissingReference } from './environment.ts'
-import { seldom, unclaimed } from './late.ts'
+import { seldom, unclaimed, unmodelledSourceOf } from './late.ts'
 import type { PodRecord } from './pod-record.ts'
 import { type Content, contentOf, contextFor } from './volume-content.ts'
 
@@ -24,12 +24,6 @@ export interface MountProblem {
 
 /** Kinds whose source may be missing. */
 const NEEDS_LOOKING: readonly (keyof Volume)[] = ['configMap', 'secret', 'hostPath', 'projected']
-
-const ALWAYS_THERE: ReadonlySet<string> = new Set(['name', 'emptyDir', 'downwardAPI', 'image', ...NEEDS_LOOKING])
-
-/** The kind of a volume that is not modelled. */
-const unknownKind = (volume: Volume): string | undefined =>
-  Object.keys(volume).find((field) => !ALWAYS_THERE.has(field))
 
 /** The token, the cluster's certificate and the namespace that every pod is given: always there. */
 export const isServiceAccountVolume = ({ name }: Volume): boolean => name.startsWith('kube-api-access-')
@@ -50,7 +44,7 @@ export function mountProblem(turn: Turn, pod: Pod): MountProblem | undefined {
 }
 
 function setUpProblem(turn: Turn, pod: Pod, volume: Volume): string | undefined {
-  const unknown = unknownKind(volume)
+  const unknown = unmodelledSourceOf(volume)
   if (unknown) return `kubefold does not model ${unknown} volumes on machines`
   if (isServiceAccountVolume(volume) || !NEEDS_LOOKING.some((kind) => volume[kind] !== undefined)) return undefined
   return (volume.hostPath ? seldom().hostPathProblem(turn, volume.hostPath) : contentProblem(turn, pod, volume))

@@ -12,7 +12,7 @@ const FOLDER = '/var/lib/kubelet/seccomp'
 
 export function missingProfile({ machine }: Turn, name: string): Failure | undefined {
   const path = `${FOLDER}/${name}`
-  if (fileOn(machine, path)) return undefined
+  if (machine.isStandIn || fileOn(machine, path)) return undefined
   const why = `cannot load seccomp profile "${path}": open ${path}: no such file or directory`
   return { reason: 'CreateContainerError', message: `failed to create containerd container: ${why}` }
 }

@@ -11,8 +11,8 @@ import { hostPortsOf } from './container-ports.ts'
 import { type Failure, isOver, type PodRecord } from './pod-record.ts'
 import { recordsIn } from './resting-pod.ts'
 
-export const systemProblem = ({ spec }: Pod): Failure | undefined =>
-  spec.os?.name && spec.os.name !== 'linux'
+export const systemProblem = ({ machine }: Turn, { spec }: Pod): Failure | undefined =>
+  spec.os?.name && spec.os.name !== (machine.labels['kubernetes.io/os'] ?? 'linux')
     ? { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" }
     : undefined
 
@@ -45,12 +45,19 @@ const SAFE_SYSCTLS: ReadonlySet<string> = new Set([
   'net.ipv4.tcp_wmem',
 ])
 
-export function sysctlProblem({ spec }: Pod): Failure | undefined {
-  const unsafe = spec.securityContext?.sysctls?.find(({ name }) => !SAFE_SYSCTLS.has(name))
+/** The first sysctl of a Pod that a kubelet must allow explicitly. */
+export const unsafeSysctlOf = (spec: Pod['spec']): { readonly name: string } | undefined =>
+  spec.securityContext?.sysctls?.find(({ name }) => !SAFE_SYSCTLS.has(name))
+
+export function sysctlProblem({ machine }: Turn, { spec }: Pod): Failure | undefined {
+  const unsafe = machine.isStandIn ? undefined : unsafeSysctlOf(spec)
   return unsafe && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${unsafe.name}" not allowlisted` }
 }
 
-function requirementHolds(value: string | undefined, { operator, values = [] }: NodeSelectorRequirement): boolean {
+export function requirementHolds(
+  value: string | undefined,
+  { operator, values = [] }: NodeSelectorRequirement,
+): boolean {
   switch (operator) {
     case 'In':
       return value !== undefined && values.includes(value)
