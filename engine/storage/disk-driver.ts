@@ -26,7 +26,7 @@ import { claimNameOf } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isGrowing } from '../kinds/core/persistentvolumeclaim/expand.ts'
 import { isPodReady, isPodTerminal, type Pod } from '../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../std/time.ts'
-import { copyDisk, volumeNameOn } from './disks.ts'
+import { copyDisk, DISK_DRIVER, volumeNameOn } from './disks.ts'
 import {
   begun,
   CLAIMS,
@@ -44,13 +44,24 @@ import {
 } from './provisioning.ts'
 import { originalOf } from './snapshots/restoring.ts'
 
-export const NAME = 'disk.csi.example.com'
+export const NAME = DISK_DRIVER
 const DRIVERS = 'csidrivers.storage.k8s.io'
 const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 const NODES = 'csinodes.storage.k8s.io'
 
 export const CONTROLLER = 'kube-system/app=disk-csi-controller'
 const ON_NODES = 'disk-csi-node'
+
+/**
+ * An annotation of the CSIDriver object. With it the driver stands in for one that is not modelled: it needs no Pods,
+ * its volumes are reachable from every zone, and they start empty whatever their data source is.
+ */
+export const STAND_IN = 'kubefold/stand-in'
+
+const isStandIn = (view: View): boolean =>
+  view.get<KubeObject>(DRIVERS, NAME)?.metadata.annotations?.[STAND_IN] === 'true'
+
+const isAvailable = (view: View): boolean => isStandIn(view) || isRunning(view, CONTROLLER)
 
 /** What the cloud needs for each of its works. */
 const WORKING: Millis = seconds(2)
@@ -94,7 +105,7 @@ function zoneFor(view: View, { metadata }: PersistentVolumeClaim): string | unde
 const handleFor = ({ metadata }: PersistentVolumeClaim): string => `disk-${metadata.uid.slice(0, 8)}`
 
 function diskFor(view: View, claim: PersistentVolumeClaim, storageClass: StorageClass): PersistentVolume {
-  const zone = zoneFor(view, claim)
+  const zone = isStandIn(view) ? undefined : zoneFor(view, claim)
   const here = { key: ZONE, operator: 'In' as const, values: [zone ?? ''] }
   const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [here] }] } }
   const made = volumeFor(
@@ -182,12 +193,12 @@ function grow(view: View, claim: PersistentVolumeClaim, memory: unknown): readon
 function settleClaim(view: View, key: Key, memory: unknown): readonly Command[] {
   const claim = view.get<PersistentVolumeClaim>(CLAIMS, key)
   if (!claim) return []
-  const isThere = isRunning(view, CONTROLLER)
+  const isThere = isAvailable(view)
   if (isGrowing(claim)) return isThere ? grow(view, claim, memory) : [LOOK_LATER]
   const storageClass = classToServe(view, claim, NAME)
   if (!storageClass || view.get(VOLUMES, volumeNameFor(claim))) return []
   if (!isThere) return [LOOK_LATER]
-  const original = originalOf(view, claim, storageClass)
+  const original = isStandIn(view) ? undefined : originalOf(view, claim, storageClass)
   if (typeof original === 'string') return [begun(claim), ...failed(claim, original)]
   const copied = original ? [copyDisk(NAME, original.handle, handleFor(claim))] : []
   const made = create(VOLUMES, undefined, diskFor(view, claim, storageClass) as never)
@@ -199,7 +210,7 @@ function settleClaim(view: View, key: Key, memory: unknown): readonly Command[] 
 function settleVolume(view: View, name: Key): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, name)
   if (!volume || !isToBeDeleted(volume, NAME)) return []
-  if (!isRunning(view, CONTROLLER)) return [LOOK_LATER]
+  if (!isAvailable(view)) return [LOOK_LATER]
   if (isDeleting(volume))
     return volume.metadata.finalizers?.includes(PROTECTION)
       ? [update(VOLUMES, withoutFinalizer(volume, PROTECTION))]
@@ -217,7 +228,7 @@ const ATTACHED_BY = 'external-attacher/disk-csi-example-com'
 function settleAttachment(view: View, name: Key, memory: unknown): readonly Command[] {
   const attachment = view.get<VolumeAttachment>(ATTACHMENTS, name)
   if (attachment?.spec.attacher !== NAME) return []
-  if (!isRunning(view, CONTROLLER)) return [LOOK_LATER]
+  if (!isAvailable(view)) return [LOOK_LATER]
   const { finalizers = [], annotations } = attachment.metadata
   if (isDeleting(attachment)) {
     const gone = update(ATTACHMENTS, withoutFinalizer(attachment, ATTACHED_BY))
@@ -248,11 +259,12 @@ function register(view: View, node: Node): readonly Command[] {
   const known = view.get<CSINode>(NODES, name)
   const others = (known?.spec.drivers ?? []).filter((driver) => driver.name !== NAME)
   if (known && others.length < (known.spec.drivers ?? []).length)
-    return pods.length > 0 || !isNodeReady(node as never)
+    return pods.length > 0 || isStandIn(view) || !isNodeReady(node as never)
       ? []
       : [update(NODES, { ...known, spec: { drivers: others } } as CSINode)]
-  if (!pods.some(isPodReady)) return []
-  const driver = { name: NAME, nodeID: name, topologyKeys: [ZONE], allocatable: { count: MOST_DISKS } }
+  if (!isStandIn(view) && !pods.some(isPodReady)) return []
+  const limits = { topologyKeys: [ZONE], allocatable: { count: MOST_DISKS } }
+  const driver = { name: NAME, nodeID: name, ...(!isStandIn(view) && limits) }
   if (known) return [update(NODES, { ...known, spec: { drivers: [...others, driver] } } as CSINode)]
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid }]
   const body = {
