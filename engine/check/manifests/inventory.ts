@@ -1,0 +1,131 @@
+/**
+ * What a set of manifests contains, before a cluster has seen it. Objects are decoded leniently, so that code which
+ * inspects them can rely on the types of their fields, though not on required fields being present.
+ */
+import { decode } from '../../api/decode.ts'
+import type { KubeObject } from '../../api/object.ts'
+import { type LabelSelector, type Labels, matchesSelector } from '../../api/selector.ts'
+import type { Container, HorizontalPodAutoscaler, PodSpec, PodTemplateSpec } from '../../api/types.generated.ts'
+import { grouped } from '../../std/grouped.ts'
+import { remembered } from '../../std/remembered.ts'
+import { treeAt } from '../../std/tree.ts'
+import { builtInKindOf, type FieldPath, kindOf, nameOf, namespaceOf } from './identity.ts'
+import type { Manifest } from './manifest.ts'
+
+export interface Entry<T = KubeObject> {
+  readonly manifest: Manifest
+  readonly object: T
+  readonly name: string
+  /** Empty for a cluster-scoped object. */
+  readonly namespace: string
+}
+
+/** A Pod, or an object that creates Pods from a template. */
+export interface Workload extends Entry {
+  readonly labels: Labels
+  readonly spec: PodSpec
+  /** Where `spec` is in the manifest. */
+  readonly specPath: FieldPath
+  /** How many Pods run at once; for a DaemonSet, on each node. */
+  readonly replicas: number
+  /** The same when its HorizontalPodAutoscaler has scaled it up as far as it may. */
+  readonly maxReplicas: number
+}
+
+export interface Inventory {
+  readonly manifests: readonly Manifest[]
+  readonly workloads: readonly Workload[]
+  /** The objects of a built-in kind. */
+  readonly all: <T = KubeObject>(kind: string) => readonly Entry<T>[]
+  readonly find: <T = KubeObject>(kind: string, namespace: string, name: string) => Entry<T> | undefined
+  /** The workloads of a namespace whose Pods match a selector. */
+  readonly selected: (namespace: string, selector: LabelSelector | undefined) => readonly Workload[]
+}
+
+const TEMPLATE_PATHS: ReadonlyMap<string, FieldPath> = new Map([
+  ['Pod', []],
+  ['CronJob', ['spec', 'jobTemplate', 'spec', 'template']],
+  ...['DaemonSet', 'Deployment', 'Job', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].map(
+    (kind): [string, FieldPath] => [kind, ['spec', 'template']],
+  ),
+])
+
+/** Schemas are large, and nothing here needs to look inside one. */
+const isOpaque = (kind: string): boolean => kind === 'CustomResourceDefinition'
+
+const entriesOf = remembered((manifest: Manifest): readonly Entry[] => {
+  const served = builtInKindOf(manifest)
+  if (!served) return []
+  const object: unknown = isOpaque(served.kind)
+    ? manifest.object
+    : decode(manifest.object, served.type, 'Ignore').object
+  const namespace = served.namespaced ? namespaceOf(manifest) : ''
+  return [{ manifest, object: object as KubeObject, name: nameOf(manifest) ?? '', namespace }]
+})
+
+function declaredReplicas({ object }: Entry, templatePath: FieldPath): number {
+  const owner = templatePath.slice(0, -1)
+  const count = treeAt(object, ...owner, 'replicas') ?? treeAt(object, ...owner, 'parallelism')
+  return typeof count === 'number' ? Math.max(count, 0) : 1
+}
+
+const entryKey = (kind: string, namespace: string, name: string): string => `${kind} ${namespace}/${name}`
+
+type Autoscalers = ReadonlyMap<string, readonly Entry<HorizontalPodAutoscaler>[]>
+
+function workloadsOf(entry: Entry, autoscalers: Autoscalers): readonly Workload[] {
+  const kind = kindOf(entry.manifest)
+  const path = TEMPLATE_PATHS.get(kind)
+  const template = path && (treeAt(entry.object, ...path) as PodTemplateSpec | undefined)
+  if (!path || !template?.spec) return []
+  const scaling = autoscalers.get(entryKey(kind, entry.namespace, entry.name))?.[0]?.object.spec
+  const replicas = Math.max(declaredReplicas(entry, path), scaling?.minReplicas ?? 0)
+  const maxReplicas = Math.max(replicas, scaling?.maxReplicas ?? 0)
+  const labels = template.metadata?.labels ?? {}
+  return [{ ...entry, labels, spec: template.spec, specPath: [...path, 'spec'], replicas, maxReplicas }]
+}
+
+function selectorLookup(workloads: readonly Workload[]): Inventory['selected'] {
+  const byNamespace = grouped(workloads, ({ namespace }) => namespace)
+  const labelled = workloads.flatMap((workload) =>
+    Object.entries(workload.labels).map((label) => ({ workload, label })),
+  )
+  const byLabel = grouped(labelled, ({ workload, label }) => `${workload.namespace}/${label.join('=')}`)
+  return (namespace, selector) => {
+    const [fewest] = Object.entries(selector?.matchLabels ?? {})
+      .map((label) => byLabel.get(`${namespace}/${label.join('=')}`) ?? [])
+      .sort((one, other) => one.length - other.length)
+    const candidates = fewest?.map(({ workload }) => workload) ?? byNamespace.get(namespace) ?? []
+    return candidates.filter(({ labels }) => matchesSelector(selector, labels))
+  }
+}
+
+export function inventoryOf(manifests: readonly Manifest[]): Inventory {
+  const entries = manifests.flatMap(entriesOf)
+  const byKind = grouped(entries, ({ manifest }) => kindOf(manifest))
+  const byKey = grouped(entries, ({ manifest, namespace, name }) => entryKey(kindOf(manifest), namespace, name))
+  const all = <T>(kind: string): readonly Entry<T>[] => (byKind.get(kind) ?? []) as readonly Entry<T>[]
+  const autoscalers = grouped(all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'), ({ namespace, object }) =>
+    entryKey(object.spec?.scaleTargetRef?.kind, namespace, object.spec?.scaleTargetRef?.name),
+  )
+  const workloads = entries.flatMap((entry) => workloadsOf(entry, autoscalers))
+  return {
+    manifests,
+    workloads,
+    all,
+    find: <T>(kind: string, namespace: string, name: string) =>
+      byKey.get(entryKey(kind, namespace, name))?.[0] as Entry<T> | undefined,
+    selected: selectorLookup(workloads),
+  }
+}
+
+export interface PlacedContainer {
+  readonly container: Container
+  readonly path: FieldPath
+}
+
+/** The init containers and containers of a workload, with their places in its manifest. */
+export const containersOf = ({ spec, specPath }: Workload): readonly PlacedContainer[] =>
+  (['initContainers', 'containers'] as const).flatMap((list) =>
+    (spec[list] ?? []).map((container, index) => ({ container, path: [...specPath, list, index] })),
+  )

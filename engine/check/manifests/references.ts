@@ -1,0 +1,187 @@
+/** The objects that manifests name and cannot work without. */
+import type { Container, Ingress, PersistentVolumeClaim, StatefulSet, Volume } from '../../api/types.generated.ts'
+import { builtInKindOf, type FieldPath, kindOf } from './identity.ts'
+import { containersOf, type Entry, type Inventory, type Workload } from './inventory.ts'
+import type { Manifest } from './manifest.ts'
+
+export type ReferencedKind =
+  | 'ConfigMap'
+  | 'IngressClass'
+  | 'Namespace'
+  | 'PersistentVolumeClaim'
+  | 'PriorityClass'
+  | 'RuntimeClass'
+  | 'Secret'
+  | 'ServiceAccount'
+  | 'StorageClass'
+
+interface Target {
+  readonly kind: ReferencedKind
+  readonly name: string | undefined
+  /** The field that holds the name. */
+  readonly path: FieldPath
+  /** The keys of a ConfigMap or Secret that must exist, with the fields that name them. */
+  readonly keys?: readonly { readonly key: string; readonly path: FieldPath }[]
+  /** Pods start without it. */
+  readonly isSoft?: true
+}
+
+export interface Reference extends Target {
+  readonly name: string
+  /** Empty if the target is cluster-scoped. */
+  readonly namespace: string
+  readonly from: Manifest
+}
+
+const CLUSTER_SCOPED: readonly ReferencedKind[] = [
+  'IngressClass',
+  'Namespace',
+  'PriorityClass',
+  'RuntimeClass',
+  'StorageClass',
+]
+
+interface DataSource {
+  readonly name?: string
+  readonly secretName?: string
+  readonly optional?: boolean
+  readonly key?: string
+  readonly items?: readonly { readonly key: string }[]
+}
+
+function dataTarget(kind: ReferencedKind, source: DataSource | undefined, path: FieldPath): readonly Target[] {
+  if (!source || source.optional) return []
+  const nameField = source.secretName === undefined ? 'name' : 'secretName'
+  const items = (source.items ?? []).map(({ key }, index) => ({ key, path: [...path, 'items', index, 'key'] }))
+  const keys = source.key ? [{ key: source.key, path: [...path, 'key'] }] : items
+  return [{ kind, name: source[nameField], path: [...path, nameField], keys }]
+}
+
+const containerTargets = ({ env = [], envFrom = [] }: Container, path: FieldPath): readonly Target[] => [
+  ...env.flatMap(({ valueFrom }, index) => [
+    ...dataTarget('ConfigMap', valueFrom?.configMapKeyRef, [...path, 'env', index, 'valueFrom', 'configMapKeyRef']),
+    ...dataTarget('Secret', valueFrom?.secretKeyRef, [...path, 'env', index, 'valueFrom', 'secretKeyRef']),
+  ]),
+  ...envFrom.flatMap(({ configMapRef, secretRef }, index) => [
+    ...dataTarget('ConfigMap', configMapRef, [...path, 'envFrom', index, 'configMapRef']),
+    ...dataTarget('Secret', secretRef, [...path, 'envFrom', index, 'secretRef']),
+  ]),
+]
+
+const dataVolumeTargets = (
+  { configMap, secret }: { readonly configMap?: DataSource; readonly secret?: DataSource },
+  path: FieldPath,
+): readonly Target[] => [
+  ...dataTarget('ConfigMap', configMap, [...path, 'configMap']),
+  ...dataTarget('Secret', secret, [...path, 'secret']),
+]
+
+const volumeTargets = (volume: Volume, path: FieldPath): readonly Target[] => [
+  ...dataVolumeTargets(volume, path),
+  ...(volume.projected?.sources ?? []).flatMap((source, index) =>
+    dataVolumeTargets(source, [...path, 'projected', 'sources', index]),
+  ),
+  {
+    kind: 'PersistentVolumeClaim',
+    name: volume.persistentVolumeClaim?.claimName,
+    path: [...path, 'persistentVolumeClaim', 'claimName'],
+  },
+]
+
+/** The kubelet ignores a volume that no container mounts, and a StatefulSet replaces one that has a claim template. */
+function isUsed(workload: Workload, { name, persistentVolumeClaim }: Volume): boolean {
+  const templates = (workload.object as Partial<StatefulSet>).spec?.volumeClaimTemplates ?? []
+  if (templates.some(({ metadata }) => metadata?.name === name)) return false
+  const mounts = containersOf(workload).flatMap(({ container }) => container.volumeMounts ?? [])
+  return persistentVolumeClaim !== undefined || mounts.some((mount) => mount.name === name)
+}
+
+function workloadTargets(workload: Workload): readonly Target[] {
+  const { spec, specPath } = workload
+  const accountField = spec.serviceAccountName ? 'serviceAccountName' : 'serviceAccount'
+  return [
+    { kind: 'ServiceAccount', name: spec[accountField], path: [...specPath, accountField] },
+    { kind: 'PriorityClass', name: spec.priorityClassName, path: [...specPath, 'priorityClassName'] },
+    { kind: 'RuntimeClass', name: spec.runtimeClassName, path: [...specPath, 'runtimeClassName'] },
+    ...(spec.imagePullSecrets ?? []).map(
+      ({ name }, index): Target => ({
+        kind: 'Secret',
+        name,
+        path: [...specPath, 'imagePullSecrets', index, 'name'],
+        isSoft: true,
+      }),
+    ),
+    ...containersOf(workload).flatMap(({ container, path }) => containerTargets(container, path)),
+    ...(spec.volumes ?? []).flatMap((volume, index) =>
+      isUsed(workload, volume) ? volumeTargets(volume, [...specPath, 'volumes', index]) : [],
+    ),
+  ]
+}
+
+const ingressTargets = ({ spec }: Ingress): readonly Target[] => [
+  { kind: 'IngressClass', name: spec?.ingressClassName, path: ['spec', 'ingressClassName'] },
+  ...(spec?.tls ?? []).map(
+    ({ secretName }, index): Target => ({
+      kind: 'Secret',
+      name: secretName,
+      path: ['spec', 'tls', index, 'secretName'],
+      isSoft: true,
+    }),
+  ),
+]
+
+/** A PersistentVolumeClaim, or a template for one. */
+export interface Claim {
+  readonly owner: Entry
+  /** Where the claim is in its owner's manifest. */
+  readonly path: FieldPath
+  readonly spec: NonNullable<PersistentVolumeClaim['spec']>
+  /** Undefined: the default class. Empty: no class. */
+  readonly className: string | undefined
+}
+
+const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
+
+type ClaimTemplate = { readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> } } & Partial<
+  Pick<Claim, 'spec'>
+>
+
+function claimsAt(owner: Entry, template: ClaimTemplate | undefined, path: FieldPath): readonly Claim[] {
+  if (!template?.spec) return []
+  const className = template.metadata?.annotations?.[CLASS_ANNOTATION] ?? template.spec.storageClassName
+  return [{ owner, path, spec: template.spec, className }]
+}
+
+export const claimsOf = (inventory: Inventory): readonly Claim[] => [
+  ...inventory.all('PersistentVolumeClaim').flatMap((entry) => claimsAt(entry, entry.object, [])),
+  ...inventory.workloads.flatMap((workload) => [
+    ...((workload.object as Partial<StatefulSet>).spec?.volumeClaimTemplates ?? []).flatMap((template, index) =>
+      claimsAt(workload, template, ['spec', 'volumeClaimTemplates', index]),
+    ),
+    ...(workload.spec.volumes ?? []).flatMap(({ ephemeral }, index) => {
+      const path = [...workload.specPath, 'volumes', index, 'ephemeral', 'volumeClaimTemplate']
+      return claimsAt(workload, ephemeral?.volumeClaimTemplate, path)
+    }),
+  ]),
+]
+
+const resolved = ({ manifest, namespace }: Pick<Entry, 'manifest' | 'namespace'>, targets: readonly Target[]) =>
+  targets.flatMap(({ name, ...target }): readonly Reference[] =>
+    name ? [{ ...target, name, namespace: CLUSTER_SCOPED.includes(target.kind) ? '' : namespace, from: manifest }] : [],
+  )
+
+function namespaceReference(manifest: Manifest): readonly Reference[] {
+  const name = (manifest.object.metadata as { readonly namespace?: unknown } | null | undefined)?.namespace
+  if (typeof name !== 'string' || kindOf(manifest) === 'Namespace' || builtInKindOf(manifest)?.namespaced === false)
+    return []
+  return resolved({ manifest, namespace: '' }, [{ kind: 'Namespace', name, path: ['metadata', 'namespace'] }])
+}
+
+export const referencesOf = (inventory: Inventory): readonly Reference[] => [
+  ...inventory.manifests.flatMap(namespaceReference),
+  ...inventory.workloads.flatMap((workload) => resolved(workload, workloadTargets(workload))),
+  ...inventory.all<Ingress>('Ingress').flatMap((entry) => resolved(entry, ingressTargets(entry.object))),
+  ...claimsOf(inventory).flatMap(({ owner, path, className }) =>
+    resolved(owner, [{ kind: 'StorageClass', name: className, path: [...path, 'spec', 'storageClassName'] }]),
+  ),
+]
