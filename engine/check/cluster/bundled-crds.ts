@@ -1,0 +1,36 @@
+/** The CRDs that kubefold ships, for custom resources whose CRD is not in the input. */
+import { GATEWAY_API } from '../../cluster/presets/gateway-api.ts'
+import { VOLUME_SNAPSHOTS } from '../../cluster/presets/volume-snapshots.ts'
+import { rememberedByText } from '../../std/remembered.ts'
+import { type TreeMap, treeAt } from '../../std/tree.ts'
+import { groupOf, kindOf, nameOf } from '../manifests/identity.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import { addPlaceholder, assume, type Planning } from './planning.ts'
+
+const BUNDLES: ReadonlyMap<string, () => string> = new Map([
+  ['gateway.networking.k8s.io', () => GATEWAY_API],
+  ['snapshot.storage.k8s.io', () => Object.values(VOLUME_SNAPSHOTS).join('\n---\n')],
+])
+
+export const BUNDLED_GROUPS: readonly string[] = [...BUNDLES.keys()]
+
+const bundleOf = rememberedByText((group) => readManifests(BUNDLES.get(group)!(), group).manifests)
+
+const defines = (definition: TreeMap, kind: string): boolean => treeAt(definition, 'spec', 'names', 'kind') === kind
+
+const MESSAGE =
+  "These CRDs are not in the input. Custom resources were validated against kubefold's copy (standard channel)."
+
+/** @param isInCluster Whether the cluster has the CRD before anything is applied. */
+export function planBundledCrds(planning: Planning, isInCluster: (name: string) => boolean): void {
+  const added = new Set<string>()
+  for (const manifest of planning.known.manifests.filter((one) => BUNDLES.has(groupOf(one)))) {
+    const definition = bundleOf(groupOf(manifest)).find(({ object }) => defines(object, kindOf(manifest)))
+    const name = definition && nameOf(definition)
+    if (!name || added.has(name) || isInCluster(name) || planning.known.find('CustomResourceDefinition', '', name))
+      continue
+    added.add(name)
+    addPlaceholder(planning, definition.object, manifest, ['kind'])
+    assume(planning, manifest, ['kind'], { topic: 'custom-resources', subject: name, message: MESSAGE })
+  }
+}

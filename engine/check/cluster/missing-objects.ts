@@ -1,0 +1,162 @@
+/** Decides, for each object that manifests name and the input lacks, between an error and an assumption. */
+import type { KubeObject } from '../../api/object.ts'
+import type { ConfigMap, Secret } from '../../api/types.generated.ts'
+import { base64OfText } from '../../std/base64.ts'
+import { grouped } from '../../std/grouped.ts'
+import { isMap, type TreeMap } from '../../std/tree.ts'
+import { placeText } from '../manifests/finding.ts'
+import { findingAt, pathText, titleOf } from '../manifests/identity.ts'
+import type { Entry, Inventory } from '../manifests/inventory.ts'
+import { type Reference, type ReferencedKind, referencesOf } from '../manifests/references.ts'
+import { similarName } from '../manifests/similar-name.ts'
+import { possibleCreator } from './operators.ts'
+import { addPlaceholder, assume, type Planning, substitute } from './planning.ts'
+import { hasVolumesOfClass, standInClass } from './storage.ts'
+
+export interface MissingObjectOptions {
+  /** Other applications of the same repository, which may be deployed to the same cluster. */
+  readonly neighbours?: Inventory | undefined
+  /** Part of the input could not be read. That error is the root cause of whatever is missing. */
+  readonly isIncomplete?: boolean | undefined
+}
+
+/** A ConfigMap or a Secret. */
+type DataObject = KubeObject & Pick<ConfigMap, 'data' | 'binaryData'> & Pick<Secret, 'stringData'>
+
+const ALWAYS_PRESENT: Partial<Readonly<Record<ReferencedKind, readonly string[]>>> = {
+  ConfigMap: ['kube-root-ca.crt'],
+  Namespace: ['default', 'kube-node-lease', 'kube-public', 'kube-system'],
+  PriorityClass: ['system-cluster-critical', 'system-node-critical'],
+  ServiceAccount: ['default'],
+}
+
+const subjectOf = ({ kind, namespace, name }: Reference): string => `${kind} ${namespace && `${namespace}/`}${name}`
+
+const placeholderData = (references: readonly Reference[], value: string): TreeMap =>
+  Object.fromEntries(references.flatMap(({ keys = [] }) => keys.map(({ key }) => [key, value])))
+
+const VALUE = 'placeholder'
+
+function placeholderOf(references: readonly Reference[]): TreeMap {
+  const { kind, name, namespace } = references[0]!
+  const object = { apiVersion: 'v1', kind, metadata: { name, ...(namespace && { namespace }) } }
+  switch (kind) {
+    case 'ConfigMap':
+      return { ...object, data: placeholderData(references, VALUE) }
+    case 'Secret':
+      return { ...object, data: placeholderData(references, base64OfText(VALUE)) }
+    case 'IngressClass':
+      return { ...object, apiVersion: 'networking.k8s.io/v1', spec: { controller: 'kubefold.example/assumed' } }
+    case 'PersistentVolumeClaim':
+      return { ...object, spec: { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } } }
+    case 'PriorityClass':
+      return { ...object, apiVersion: 'scheduling.k8s.io/v1', value: 0 }
+    case 'RuntimeClass':
+      return { ...object, apiVersion: 'node.k8s.io/v1', handler: 'runc' }
+    case 'StorageClass':
+      return standInClass(name)
+    default:
+      return object
+  }
+}
+
+/** An object of the input that the reference may have meant: a similar name, or the same name in another namespace. */
+function hintFor({ known }: Planning, { kind, name, namespace }: Reference): string | undefined {
+  const candidates = known.all(kind)
+  const names = candidates.filter((one) => one.namespace === namespace).map((one) => one.name)
+  const meant = similarName(name, [...names, ...(ALWAYS_PRESENT[kind] ?? [])])
+  if (meant) return `Did you mean "${meant}"?`
+  const elsewhere = candidates.find((one) => one.name === name)
+  return (
+    elsewhere && `The input has it in namespace "${elsewhere.namespace}", and this reference cannot cross namespaces.`
+  )
+}
+
+const RESOURCES: Partial<Readonly<Record<ReferencedKind, string>>> = { ConfigMap: 'configmaps', Secret: 'secrets' }
+
+const EXISTS = 'These objects are not in the input and were assumed to exist in the cluster.'
+
+/** Why the object may exist although the input lacks it; undefined if its absence is an error. */
+function excuseFor(planning: Planning, reference: Reference, options: MissingObjectOptions): string | undefined {
+  const { kind, namespace, name } = reference
+  if (!planning.isClosed && (kind !== 'ConfigMap' || namespace === 'kube-system')) return EXISTS
+  const resource = RESOURCES[kind]
+  const creator = resource && possibleCreator(planning.input, resource)
+  if (creator) return `These objects are not in the input; ${creator} may create them.`
+  if (options.neighbours?.find(kind, namespace, name))
+    return 'These objects are defined by another application in the input, which was assumed to be deployed first.'
+  return options.isIncomplete ? EXISTS : undefined
+}
+
+function reportMissing(planning: Planning, references: readonly Reference[], options: MissingObjectOptions): void {
+  const first = references.find(({ isSoft }) => !isSoft) ?? references[0]!
+  const excuse = excuseFor(planning, first, options)
+  const hint = hintFor(planning, first)
+  const users = new Set(references.map(({ from }) => from))
+  const others = [...users].filter((user) => user !== first.from).map(titleOf)
+  const finding = {
+    rule: 'missing-object',
+    message: `${pathText(first.path)}: ${subjectOf(first)} is not in the input${planning.isClosed ? ' or in cluster.existing' : ''}`,
+    ...(others.length > 0 && { because: [`It is also needed by ${others.join(', ')}.`] }),
+    fix: hint ?? `Add the ${first.kind} to the manifests, or list it under cluster.existing in kubefold.yaml.`,
+  }
+  if (excuse) assume(planning, first.from, first.path, { topic: 'objects', subject: subjectOf(first), message: excuse })
+  if (!excuse || hint) planning.findings.push(findingAt(first.from, first.path, excuse ? 'warning' : 'error', finding))
+  for (const { from, isSoft } of references) {
+    if (!excuse && !isSoft) planning.failing.add(from)
+    if (!isSoft && RESOURCES[first.kind]) planning.usingPlaceholders.add(from)
+  }
+  addPlaceholder(planning, placeholderOf(references), first.from, first.path)
+}
+
+function keysOf({ object }: Entry<DataObject>): readonly string[] {
+  return Object.keys({ ...object.data, ...object.binaryData, ...object.stringData })
+}
+
+/** A Secret without data is a slot that a controller or a person fills in. */
+function fillEmptySecret(planning: Planning, secret: Entry, references: readonly Reference[]): void {
+  const data = placeholderData(references, base64OfText(VALUE))
+  for (const { from } of references) planning.usingPlaceholders.add(from)
+  if (Object.keys(data).length === 0) return
+  const message = 'These Secrets have no data in the input and were assumed to be filled in at run time.'
+  assume(planning, secret.manifest, [], { topic: 'objects', subject: titleOf(secret.manifest), message })
+  substitute(planning, secret.manifest, (object) => ({
+    ...object,
+    data: { ...(isMap(object.data) && object.data), ...data },
+  }))
+}
+
+function reportMissingKeys(planning: Planning, target: Entry<DataObject>, references: readonly Reference[]): void {
+  const present = keysOf(target)
+  if (present.length === 0 && references[0]!.kind === 'Secret') return fillEmptySecret(planning, target, references)
+  for (const reference of references)
+    for (const { key, path } of (reference.keys ?? []).filter((one) => !present.includes(one.key))) {
+      const meant = present.find((one) => one.toLowerCase() === key.toLowerCase()) ?? similarName(key, present)
+      planning.failing.add(reference.from)
+      planning.findings.push(
+        findingAt(reference.from, path, 'error', {
+          rule: 'missing-key',
+          message: `${pathText(path)}: ${subjectOf(reference)} has no key "${key}", so the Pod cannot start`,
+          because: [`Its keys (${placeText(target.manifest.place)}): ${present.join(', ') || 'none'}`],
+          fix: meant ? `Did you mean "${meant}"?` : 'Add the key, or set optional: true on the reference.',
+        }),
+      )
+    }
+}
+
+/** @param isInCluster Whether the cluster has the object before anything is applied. */
+export function planMissingObjects(
+  planning: Planning,
+  options: MissingObjectOptions,
+  isInCluster: (reference: Reference) => boolean,
+): void {
+  for (const references of grouped(referencesOf(planning.input), subjectOf).values()) {
+    const reference = references[0]!
+    const { kind, namespace, name } = reference
+    const target = planning.known.find<DataObject>(kind, namespace, name)
+    if (target && RESOURCES[kind]) reportMissingKeys(planning, target, references)
+    const isStaticClass = kind === 'StorageClass' && hasVolumesOfClass(planning.known, name)
+    if (target || isStaticClass || ALWAYS_PRESENT[kind]?.includes(name) || isInCluster(reference)) continue
+    reportMissing(planning, references, options)
+  }
+}

@@ -1,0 +1,50 @@
+/** Whether something in the input that kubefold does not model may create objects that the input lacks. */
+import type { RoleObject } from '../../apiserver/rbac.ts'
+import { groupOf, titleOf } from '../manifests/identity.ts'
+import type { Inventory } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { isCustomResource } from '../manifests/unknown-kind.ts'
+
+/** Common custom resources that only configure something, by kind or by group. */
+const CREATES_NOTHING = new Set([
+  ...['AlertmanagerConfig', 'PodMonitor', 'PodMonitoring', 'Probe', 'PrometheusRule', 'ScrapeConfig', 'ServiceMonitor'],
+  ...['BackendConfig', 'FrontendConfig', 'ManagedCertificate', 'ScaledObject', 'VerticalPodAutoscaler'],
+  ...['GRPCRoute', 'HTTPRoute', 'ReferenceGrant', 'TCPRoute', 'TLSRoute', 'UDPRoute'],
+  ...['cilium.io', 'networking.istio.io', 'security.istio.io', 'snapshot.storage.k8s.io', 'traefik.io'],
+])
+
+const CREATES_ONLY_SECRETS = new Set([
+  'bitnami.com',
+  'cert-manager.io',
+  'external-secrets.io',
+  'secrets-store.csi.x-k8s.io',
+])
+
+function mayCreate(manifest: Manifest, resource: string): boolean {
+  const names = [String(manifest.object.kind), groupOf(manifest)]
+  if (!isCustomResource(manifest) || names.some((name) => CREATES_NOTHING.has(name))) return false
+  return resource === 'secrets' || !CREATES_ONLY_SECRETS.has(groupOf(manifest))
+}
+
+/** The resources through which a controller creates Pods. */
+const POD_OWNERS = ['pods', 'deployments', 'statefulsets', 'daemonsets', 'jobs']
+
+function allowsCreating({ rules }: RoleObject, resource: string): boolean {
+  const meant = [...(resource === 'pods' ? POD_OWNERS : [resource]), '*']
+  return (rules ?? []).some(
+    ({ verbs, resources }) =>
+      (verbs ?? []).some((verb) => verb === 'create' || verb === '*') && resources?.some((one) => meant.includes(one)),
+  )
+}
+
+/**
+ * Names what may create objects of a resource: the operator of a custom resource, or a workload of the input that has a
+ * role which allows it. Undefined if there is no such thing.
+ */
+export function possibleCreator(inventory: Inventory, resource: string): string | undefined {
+  const custom = inventory.manifests.find((manifest) => mayCreate(manifest, resource))
+  if (custom) return `the operator of ${titleOf(custom)}`
+  const roles = [...inventory.all<RoleObject>('Role'), ...inventory.all<RoleObject>('ClusterRole')]
+  const role = roles.find(({ object }) => allowsCreating(object, resource))
+  return role && inventory.workloads.length > 0 ? `a workload with ${titleOf(role.manifest)}` : undefined
+}

@@ -1,0 +1,69 @@
+/** Everything that is decided about a cluster from the manifests alone, before any of them is applied. */
+import { keyFor } from '../../api/object.ts'
+import { allServed, resourceNameOf } from '../../api/schema-table.ts'
+import type { World } from '../../cluster/world.ts'
+import { getObject } from '../../etcd/store.ts'
+import { inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { planBundledCrds } from './bundled-crds.ts'
+import type { Environment } from './environment.ts'
+import { planExternalComponents } from './external-components.ts'
+import { type MissingObjectOptions, planMissingObjects } from './missing-objects.ts'
+import type { Planning } from './planning.ts'
+import { planSelectors } from './selectors.ts'
+import { planStandInDriver, planStorage } from './storage.ts'
+
+export interface PlanOptions extends MissingObjectOptions {
+  readonly environment: Environment
+  /** Manifests that are applied later: the cluster is prepared for them too. */
+  readonly later?: readonly Manifest[]
+}
+
+function has({ server }: World, kind: string, namespace: string, name: string): boolean {
+  const served = allServed().find((one) => one.kind === kind)!
+  return getObject(server.store, resourceNameOf(served), keyFor(namespace || undefined, name)) !== undefined
+}
+
+/** What later manifests lack is assumed too. Their errors show when they are applied. */
+function planLater(planning: Planning, later: readonly Manifest[], options: PlanOptions, world: World): void {
+  const known = inventoryOf([...planning.known.manifests, ...planning.placeholders])
+  const forLater = { ...planning, input: inventoryOf(later), known, findings: [], placeholders: [] }
+  planMissingObjects(forLater, options, ({ kind, namespace, name }) => has(world, kind, namespace, name))
+  const isAssumed = ({ object }: Manifest): boolean => !planning.isClosed && object.kind !== 'ConfigMap'
+  planning.placeholders.push(...(forLater.placeholders as Manifest[]).filter(isAssumed))
+}
+
+/**
+ * @param world The cluster before anything is applied.
+ * @param isPreset The cluster is a preset with its own add-ons, so manifests are applied exactly as written.
+ */
+export function planCluster(
+  manifests: readonly Manifest[],
+  options: PlanOptions,
+  world: World,
+  isPreset: boolean,
+): Planning {
+  const { environment, later = [] } = options
+  const planning: Planning = {
+    input: inventoryOf(manifests),
+    known: inventoryOf([...manifests, ...environment.existing, ...later]),
+    isClosed: environment.config.existing !== undefined,
+    findings: [],
+    assumptions: [],
+    placeholders: [],
+    substitutes: new Map(),
+    failing: new Set(),
+    unjudged: new Set(),
+    usingPlaceholders: new Set(),
+  }
+  planMissingObjects(planning, options, ({ kind, namespace, name }) => has(world, kind, namespace, name))
+  if (later.length > 0) planLater(planning, later, options, world)
+  planSelectors(planning, options)
+  planBundledCrds(planning, (name) => has(world, 'CustomResourceDefinition', '', name))
+  if (isPreset) planStandInDriver(planning)
+  else {
+    planStorage(planning)
+    planExternalComponents(planning)
+  }
+  return planning
+}

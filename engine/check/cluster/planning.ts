@@ -1,0 +1,60 @@
+/** Collects what the stages of planning a cluster find, assume and replace. */
+import type { TreeMap } from '../../std/tree.ts'
+import type { Substitute } from '../manifests/apply.ts'
+import type { Assumption, AssumptionTopic } from '../manifests/assumption.ts'
+import type { Finding } from '../manifests/finding.ts'
+import type { FieldPath } from '../manifests/identity.ts'
+import type { Inventory } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+
+export interface Planning {
+  /** The manifests to check. */
+  readonly input: Inventory
+  /** The same, with the objects of `cluster.existing` and those that are applied later. */
+  readonly known: Inventory
+  /** The user has listed what the cluster already has, so anything else is missing. */
+  readonly isClosed: boolean
+  readonly findings: Finding[]
+  readonly assumptions: Assumption[]
+  /** Objects that stand in for those that the input lacks. */
+  readonly placeholders: Manifest[]
+  readonly substitutes: Map<Manifest, Substitute>
+  /** Manifests that an error already explains. They are not expected to become ready. */
+  readonly failing: Set<Manifest>
+  /** Manifests whose readiness cannot be known here. */
+  readonly unjudged: Set<Manifest>
+  /** Workloads that read a placeholder, whose content is made up. */
+  readonly usingPlaceholders: Set<Manifest>
+}
+
+export function assume(
+  planning: Planning,
+  manifest: Manifest,
+  path: FieldPath,
+  { topic, subject, message }: { readonly topic: AssumptionTopic; readonly subject: string; readonly message: string },
+): void {
+  planning.assumptions.push({ topic, subject, message, place: manifest.placeOf(path.map(String)) })
+}
+
+/** Changes the object that the simulation stores for a manifest. */
+export function substitute(
+  { substitutes }: Planning,
+  manifest: Manifest,
+  change: (object: TreeMap) => TreeMap,
+  options: Pick<Substitute, 'skipsValidation'> = {},
+): void {
+  const before = substitutes.get(manifest)
+  substitutes.set(manifest, { ...before, ...options, object: change(before?.object ?? manifest.object) })
+}
+
+/** Adds an object that is not in the input. Problems with it are reported at the field that asked for it. */
+export function addPlaceholder(planning: Planning, object: TreeMap, from: Manifest, path: FieldPath): void {
+  const placeOf = () => from.placeOf(path.map(String))
+  planning.placeholders.push({
+    object,
+    placeOf,
+    get place() {
+      return placeOf()
+    },
+  })
+}

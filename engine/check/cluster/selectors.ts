@@ -1,0 +1,124 @@
+/** Services and autoscalers whose target is not a workload of the input. */
+
+import { splitGroupVersion } from '../../api/schema-table.ts'
+import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
+import { findingAt, kindOf, titleOf } from '../manifests/identity.ts'
+import type { Entry, Workload } from '../manifests/inventory.ts'
+import { isMisspelling, similarName } from '../manifests/similar-name.ts'
+import type { MissingObjectOptions } from './missing-objects.ts'
+import { possibleCreator } from './operators.ts'
+import { assume, type Planning } from './planning.ts'
+
+type Labels = Readonly<Record<string, string>>
+
+const labelsText = (labels: Labels): string =>
+  Object.entries(labels)
+    .map((label) => label.join('='))
+    .join(',')
+
+/** Labels that only the controller adds to its Pods. */
+const ADDED_LABEL =
+  /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name)$/
+
+const selectorOf = ({ object: { spec } }: Entry<Service>): Labels | undefined =>
+  spec?.type === 'ExternalName' ? undefined : spec?.selector
+
+/** The workloads whose Pods a Service may select. */
+export function backendsOf({ known }: Pick<Planning, 'known'>, service: Entry<Service>): readonly Workload[] {
+  const selector = selectorOf(service)
+  if (!selector) return []
+  const matchLabels = Object.fromEntries(Object.entries(selector).filter(([key]) => !ADDED_LABEL.test(key)))
+  return known.selected(service.namespace, { matchLabels })
+}
+
+const isNear = (selector: Labels, labels: Labels): boolean =>
+  Object.entries(selector).every(([key, value]) =>
+    Object.entries(labels).some(([otherKey, other]) =>
+      otherKey === key
+        ? other === value || isMisspelling(value, other)
+        : other === value && isMisspelling(key, otherKey),
+    ),
+  )
+
+/** A workload that the selector was probably meant for. */
+function hintFor({ known }: Planning, selector: Labels, namespace: string): string | undefined {
+  const near = known.workloads.filter(({ labels }) => isNear(selector, labels))
+  const meant = near.find((workload) => workload.namespace === namespace)
+  if (meant)
+    return `Did you mean the Pods of ${titleOf(meant.manifest)}, which are labelled ${labelsText(meant.labels)}?`
+  return near[0] && `A Service selects only Pods of its own namespace. Did you mean ${titleOf(near[0].manifest)}?`
+}
+
+/** Who else may create the Pods or the workload; undefined if their absence is an error. */
+function otherSource(planning: Planning, namespace: string, options: MissingObjectOptions): string | undefined {
+  const creator = possibleCreator(planning.input, 'pods')
+  if (creator) return `${creator} may create them`
+  const isOpen = planning.input.workloads.length === 0 || namespace === 'kube-system'
+  return (isOpen && !planning.isClosed) || options.isIncomplete
+    ? 'they were assumed to be deployed separately'
+    : undefined
+}
+
+const runsAllTheTime = ({ manifest, replicas, spec }: Workload): boolean =>
+  replicas > 0 && kindOf(manifest) !== 'CronJob' && (spec.restartPolicy ?? 'Always') === 'Always'
+
+function planService(planning: Planning, service: Entry<Service>, options: MissingObjectOptions): void {
+  const { manifest, namespace } = service
+  const selector = selectorOf(service)
+  const backends = backendsOf(planning, service)
+  if (!selector || backends.some(runsAllTheTime)) return
+  planning.unjudged.add(manifest)
+  if (backends.length > 0) return
+  const isInNeighbour = options.neighbours && backendsOf({ known: options.neighbours }, service).length > 0
+  const source = isInNeighbour ? 'another application in the input has them' : otherSource(planning, namespace, options)
+  const hint = hintFor(planning, selector, namespace)
+  const path = ['spec', 'selector']
+  if (source) {
+    const message = `The Pods that these Services select are not in the input; ${source}.`
+    assume(planning, manifest, path, { topic: 'objects', subject: titleOf(manifest), message })
+    if (!hint) return
+  } else planning.failing.add(manifest)
+  planning.findings.push(
+    findingAt(manifest, path, source ? 'warning' : 'error', {
+      rule: 'no-endpoints',
+      message: `spec.selector (${labelsText(selector)}) matches no Pod, so the Service has no endpoints`,
+      fix:
+        hint ??
+        'Set the selector to labels of the Pod template, or list the workload under cluster.existing in kubefold.yaml.',
+    }),
+  )
+}
+
+function planAutoscaler(
+  planning: Planning,
+  entry: Entry<HorizontalPodAutoscaler>,
+  options: MissingObjectOptions,
+): void {
+  const { manifest, namespace, object } = entry
+  const { apiVersion = '', kind, name } = object.spec?.scaleTargetRef ?? {}
+  if (!kind || !name || planning.known.find(kind, namespace, name)) return
+  const path = ['spec', 'scaleTargetRef', 'name']
+  const isCustom = splitGroupVersion(apiVersion)[1].includes('.')
+  const source = isCustom ? 'they are custom resources' : otherSource(planning, namespace, options)
+  const names = planning.known.all(kind).flatMap((one) => (one.namespace === namespace ? one.name : []))
+  const meant = similarName(name, names)
+  planning.unjudged.add(manifest)
+  if (source) {
+    const message = `The workloads that these autoscalers scale were not simulated; ${source}.`
+    assume(planning, manifest, path, { topic: 'objects', subject: titleOf(manifest), message })
+    if (!meant) return
+  } else planning.failing.add(manifest)
+  planning.findings.push(
+    findingAt(manifest, path, source ? 'warning' : 'error', {
+      rule: 'missing-object',
+      message: `spec.scaleTargetRef: ${kind} ${namespace}/${name} is not in the input`,
+      fix: meant ? `Did you mean "${meant}"?` : `Name a ${kind} of the same namespace.`,
+    }),
+  )
+}
+
+export function planSelectors(planning: Planning, options: MissingObjectOptions): void {
+  for (const service of planning.input.all<Service>('Service')) planService(planning, service, options)
+  for (const autoscaler of planning.input.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'))
+    planAutoscaler(planning, autoscaler, options)
+}
