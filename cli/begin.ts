@@ -11,13 +11,13 @@ export const WORLD_FLAGS: Readonly<Record<'preset' | 'seed', Flag>> = {
     default: DEFAULT_PRESET,
     help: `The cluster to begin with: ${Object.keys(PRESETS).join(', ')}.`,
   },
-  seed: { value: 'N', default: '1', help: 'The same seed and the same deeds give the same world.' },
+  seed: { value: 'N', default: '1', help: 'The same seed and the same input give the same result.' },
 }
 
 export const PAGE_FLAG: Flag = {
   value: 'URL',
   default: 'http://127.0.0.1:4321/playground/',
-  help: 'The page that a link is to open.',
+  help: 'The playground page that links to counterexamples open.',
 }
 
 export const seedOf = (given: Given): number => given.number('seed', { least: 0, most: 2 ** 32 - 1 })

@@ -8,6 +8,8 @@ export interface Flag {
   /** Absent: the flag is on or off. */
   readonly value?: string
   readonly default?: string
+  /** The flag may be given several times. */
+  readonly isRepeatable?: true
   readonly help: string
 }
 
@@ -15,6 +17,8 @@ export interface Given {
   readonly args: readonly string[]
   /** The value of a flag, or its default, or undefined. */
   readonly text: (flag: string) => string | undefined
+  /** All values of a repeatable flag. */
+  readonly list: (flag: string) => readonly string[]
   readonly isOn: (flag: string) => boolean
   /** A number within limits; a usage problem if it is none. */
   readonly number: (flag: string, limits: Limits) => number
@@ -62,7 +66,7 @@ export function helpOf({ name, usage, about, details, flags }: Subcommand): stri
   return [`Usage: kubefold ${name} ${usage}`, about, ...(details ? [details] : []), columns(rows)].join('\n\n')
 }
 
-type Values = Readonly<Record<string, string | boolean | undefined>>
+type Values = Readonly<Record<string, string | readonly string[] | boolean | undefined>>
 
 function numberOf(
   values: Values,
@@ -81,7 +85,11 @@ export function parseFlags(command: Subcommand, argv: readonly string[]): Given 
     Object.entries({ ...command.flags, help: { help: '' } as Flag }).map(([name, flag]) => [
       name,
       flag.value
-        ? { type: 'string' as const, ...(flag.default !== undefined && { default: flag.default }) }
+        ? {
+            type: 'string' as const,
+            multiple: flag.isRepeatable ?? false,
+            ...(flag.default !== undefined && { default: flag.default }),
+          }
         : { type: 'boolean' as const },
     ]),
   )
@@ -95,6 +103,7 @@ export function parseFlags(command: Subcommand, argv: readonly string[]): Given 
   return {
     args: positionals,
     text: (flag) => values[flag] as string | undefined,
+    list: (flag) => (values[flag] as readonly string[] | undefined) ?? [],
     isOn: (flag) => values[flag] === true,
     number: (flag, limits) => numberOf(values, flag, limits),
   }

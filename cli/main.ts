@@ -7,7 +7,7 @@ import { tuneV8 } from './tune-v8.ts'
 /** Loaded one at a time, because most of the work of starting is loading. */
 const SUBCOMMANDS: Readonly<Record<string, readonly [about: string, load: () => Promise<Subcommand>]>> = {
   check: [
-    'Apply manifests in a simulated cluster and say what never becomes ready, and why.',
+    'Deploy manifests to a simulated cluster and report what fails, and why.',
     async () => (await import('./check.ts')).check,
   ],
   explore: [

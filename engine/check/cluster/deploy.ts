@@ -1,27 +1,29 @@
 /** Starts a cluster for a set of manifests, applies them, and runs it until they are ready. */
-import type { Shared } from '../../cluster/history.ts'
-import { DEFAULT_PRESET } from '../../cluster/presets/named.ts'
+import { doNow, type History, type Shared, sharedFrom } from '../../cluster/history.ts'
+import { PRESETS } from '../../cluster/presets/named.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
-import type { Millis } from '../../std/time.ts'
-import type { Config } from '../config/config.ts'
+import { type Millis, minutes } from '../../std/time.ts'
+import { imageAssumptions } from '../images/assumptions.ts'
 import type { Applied } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
-import { prepare } from '../trials/beginning.ts'
+import { claimsOf } from '../manifests/references.ts'
+import { diagnose } from './diagnosis.ts'
+import { type Fallback, fallbacksFor } from './image-fallback.ts'
+import { inferNodePools } from './infer-nodes.ts'
+import { install } from './install.ts'
+import { describedPools, machinesOf, nodeAssumptions } from './nodes.ts'
+import { type PlanOptions, planCluster } from './plan.ts'
+import { type Readiness, type Simulated, simulate } from './simulate.ts'
+import { installAddOn, NO_NODES, runCommand, saveFiles, startCluster } from './start.ts'
 
-/** What the user has said about the target cluster. */
-export interface Environment {
-  readonly config: Config
-  /** The objects of `cluster.existing`. */
-  readonly existing: readonly Manifest[]
-  /** `--nodes` */
-  readonly nodeCount?: number
-}
+export type { Environment } from './environment.ts'
 
-export interface DeployOptions {
-  readonly environment: Environment
+export interface DeployOptions extends PlanOptions {
   readonly seed: number
   readonly timeout?: Millis
   /** A Check keeps its preset, unless the environment describes the nodes or its manifests cannot start there. */
@@ -29,8 +31,6 @@ export interface DeployOptions {
   readonly addOns?: readonly string[]
   /** Files for the home directory of the terminal, by relative path. */
   readonly files?: Readonly<Record<string, string>>
-  /** Manifests that are applied later: the cluster is prepared for them too. */
-  readonly later?: readonly Manifest[]
   /** Inferred nodes get enough spare capacity to lose one node or one zone. */
   readonly hasSpareCapacity?: boolean
   readonly onProgress?: (elapsed: Millis) => void
@@ -42,25 +42,128 @@ export interface Deployed {
   readonly shared: Shared
   /** The manifests that the API server accepted. */
   readonly applied: readonly Applied[]
+  readonly verdicts: ReadonlyMap<Applied, Readiness>
+  /** Custom resources without a CRD. */
+  readonly unvalidated: readonly Manifest[]
   /** Undefined if some object did not become ready. */
   readonly readyAfter: Millis | undefined
   readonly images: ImageSettings
+  /** Whether the checker chose the nodes. */
+  readonly hasInferredNodes: boolean
   /** Rejected manifests, API warnings, and the root causes of objects that are not ready. */
   readonly findings: readonly Finding[]
   readonly assumptions: readonly Assumption[]
 }
 
-export function deploy(manifests: readonly Manifest[], options: DeployOptions): Deployed {
-  const { preset = DEFAULT_PRESET, addOns = [], files = {}, seed, environment } = options
-  const { world, shared, taken, isReady, findings } = prepare({ preset, addOns }, { manifests, files }, seed)
-  const images: ImageSettings = { unknownImages: 'fail', rules: environment.config.images }
-  return {
-    world,
-    shared,
-    applied: taken,
-    readyAfter: isReady ? world.now : undefined,
-    images,
-    findings,
-    assumptions: [],
+export const DEFAULT_TIMEOUT = minutes(15)
+
+/** A cluster with its nodes and add-ons, before the application is applied. */
+interface Base {
+  readonly history: History
+  readonly isPreset: boolean
+  readonly hasInferredNodes: boolean
+  readonly assumptions: readonly Assumption[]
+}
+
+const prepared = (history: History, { files = {}, addOns = [] }: DeployOptions): History =>
+  addOns.reduce(installAddOn, saveFiles(history, files))
+
+const DEFAULT_STORAGE = [
+  'kubectl apply -f add-ons/local-path-storage.yaml',
+  'kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true',
+]
+
+const POLICY_AGENT = 'kube-network-policies'
+
+function presetBase(preset: string, inventory: Inventory, options: DeployOptions): Base {
+  const needsAgent = inventory.all('NetworkPolicy').length > 0 && !options.addOns?.includes(POLICY_AGENT)
+  const addOns = [...(options.addOns ?? []), ...(needsAgent ? [POLICY_AGENT] : [])]
+  const started = prepared(startCluster(preset, options.seed), { ...options, addOns })
+  const history = claimsOf(inventory).length > 0 ? DEFAULT_STORAGE.reduce(runCommand, started) : started
+  return { history, isPreset: true, hasInferredNodes: false, assumptions: [] }
+}
+
+/** Autoscalers get metrics once the user has said how much the containers use. */
+function needsMetrics(inventory: Inventory, { environment, addOns = [] }: DeployOptions): boolean {
+  const hasUsage = environment.config.images.some(({ milliCpu, memoryBytes }) => milliCpu ?? memoryBytes)
+  const isInstalled = addOns.includes('metrics-server') || inventory.find('APIService', '', 'v1beta1.metrics.k8s.io')
+  return hasUsage && !isInstalled && inventory.all('HorizontalPodAutoscaler').length > 0
+}
+
+function ownBase(inventory: Inventory, options: DeployOptions): Base {
+  const { environment, seed, hasSpareCapacity = false, preset } = options
+  const described = describedPools(environment)
+  const pools = described ?? inferNodePools(inventory, { hasSpareCapacity: hasSpareCapacity || preset !== undefined })
+  const addOns = [...(options.addOns ?? []), ...(needsMetrics(inventory, options) ? ['metrics-server'] : [])]
+  const history = prepared(startCluster(NO_NODES, seed, machinesOf(pools)), { ...options, addOns })
+  const [first] = inventory.workloads
+  const matters = hasSpareCapacity || preset !== undefined
+  const assumptions = described || !first ? [] : nodeAssumptions(pools, first.manifest.place, matters)
+  return { history, isPreset: false, hasInferredNodes: !described, assumptions }
+}
+
+const unjudgedAssumptions = ({ unjudged }: Simulated): readonly Assumption[] =>
+  unjudged.map(([{ manifest }, reason]) => ({
+    topic: 'add-ons',
+    subject: titleOf(manifest),
+    message: `Validated, and assumed to work: ${reason}.`,
+    place: manifest.place,
+  }))
+
+/** Each retry can uncover one more layer: an init container, then the container behind it. */
+const MAX_RETRIES = 3
+
+function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOptions): Deployed {
+  const { environment, timeout = DEFAULT_TIMEOUT, onProgress, preset } = options
+  const planning = planCluster(manifests, options, base.history.world, base.isPreset)
+  const workloads = new Map(planning.input.workloads.map((workload) => [titleOf(workload.manifest), workload]))
+  const fallbacks: Fallback[] = []
+  for (let retries = 0; ; retries++) {
+    const rules = [...environment.config.images, ...fallbacks.map(({ rule }) => rule)]
+    const images: ImageSettings = { unknownImages: 'stand-in', rules }
+    const configured = doNow(base.history, { type: 'images/configured', settings: images })
+    const installed = install(configured, planning, environment.existing)
+    const simulated = simulate(installed, planning, { images, timeout, onProgress, observes: preset === undefined })
+    const more = retries < MAX_RETRIES ? fallbacksFor(simulated, planning, images) : []
+    fallbacks.push(...more)
+    if (more.length > 0) continue
+    const { world, readyAfter, verdicts, failures } = simulated
+    const diagnosed = failures.map((failure) => diagnose(failure, workloads.get(titleOf(failure.manifest)), images))
+    return {
+      world,
+      shared: sharedFrom({ ...installed.history, world }),
+      applied: installed.applied,
+      verdicts,
+      unvalidated: installed.unvalidated,
+      readyAfter,
+      images,
+      hasInferredNodes: base.hasInferredNodes,
+      findings: [...installed.findings, ...diagnosed],
+      assumptions: [
+        ...imageAssumptions(manifests, images),
+        ...fallbacks.map(({ assumption }) => assumption),
+        ...base.assumptions,
+        ...installed.assumptions,
+        ...unjudgedAssumptions(simulated),
+      ],
+    }
   }
+}
+
+const hasStarted = ({ findings, readyAfter }: Deployed): boolean =>
+  readyAfter !== undefined && findings.every(({ severity }) => severity !== 'error')
+
+/** A preset with more than nodes, such as a control plane on machines, cannot be replaced by other nodes. */
+function isOnlyNodes(preset: string): boolean {
+  const { controlPlanes, bare, inCloud } = PRESETS[preset]!
+  return !controlPlanes && !bare && !inCloud
+}
+
+export function deploy(manifests: readonly Manifest[], options: DeployOptions): Deployed {
+  const { preset, environment, later = [] } = options
+  const inventory = inventoryOf([...manifests, ...environment.existing, ...later])
+  const onOwnNodes = (): Deployed => deployOn(ownBase(inventory, options), manifests, options)
+  if (preset === undefined || (isOnlyNodes(preset) && describedPools(environment))) return onOwnNodes()
+  const onPreset = deployOn(presetBase(preset, inventory, options), manifests, options)
+  return hasStarted(onPreset) || !isOnlyNodes(preset) ? onPreset : onOwnNodes()
 }

@@ -12,10 +12,11 @@ import '../../parts/index.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { certificateText } from '../../std/certificate.ts'
 import { minutes } from '../../std/time.ts'
+import { waitUntilReady } from '../cluster/wait.ts'
 import { applyManifests } from '../manifests/apply.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
-import { spotOf, untilReady } from '../trials/beginning.ts'
+import { refOf } from '../manifests/readiness.ts'
 import { findLints } from './find.ts'
 import { type Choice, GROUPS, LINTS } from './lints.ts'
 
@@ -25,7 +26,7 @@ function lint(text: string, choice: Choice): readonly Finding[] {
   const { manifests } = readManifests(text, 'example.yaml')
   const { history, applied, findings } = applyManifests(beginHistory('', 1, CLUSTER), manifests)
   expect(findings.filter(({ severity }) => severity === 'error')).toEqual([])
-  const { world } = untilReady(history.world, applied.map(spotOf), minutes(1))
+  const { world } = waitUntilReady(history.world, applied.map(refOf), minutes(1))
   return findLints({ world, applied }, [choice])
 }
 

@@ -1,250 +1,198 @@
-/**
- * Brings manifests into a simulated cluster through its API server, one after another, as strictly as `kubectl apply --validate=strict`
- * does, and says of each what the server said.
- */
-
+/** Sends manifests to the API server of a simulated cluster, as strictly as `kubectl apply --validate=strict` does. */
 import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
-import { allServed, joinGroupVersion, kindOfObject, splitGroupVersion } from '../../api/schema-table.ts'
-import { isFailure, type Status } from '../../api/status.ts'
+import { joinGroupVersion } from '../../api/schema-table.ts'
+import type { Status } from '../../api/status.ts'
 import type { HttpResponse } from '../../apiserver/http/message.ts'
 import { kindsIn } from '../../apiserver/resources.ts'
 import { answerHttp, type HttpFact } from '../../cluster/front-door.ts'
 import { type History, passTime, withDeed } from '../../cluster/history.ts'
 import { getObject } from '../../etcd/store.ts'
 import { seconds } from '../../std/time.ts'
-import { type Finding, placeText, type Severity } from './finding.ts'
-import { fieldPath, type Manifest } from './manifest.ts'
+import { sameTree, type TreeMap } from '../../std/tree.ts'
+import { type Finding, placeText } from './finding.ts'
+import { builtInKindOf, findingAt, groupOf, kindOf, nameOf, namespaceOf, titleOf } from './identity.ts'
+import type { Manifest } from './manifest.ts'
+import { rejectionFindings, warningFinding } from './rejection.ts'
+import { isCustomResource, unknownKindFinding } from './unknown-kind.ts'
 
-/** A manifest that is an object of the cluster now. */
+export { titleOf }
+
+/** A manifest that is now an object of the cluster. */
 export interface Applied {
   readonly manifest: Manifest
   readonly served: ServedKind
-  /** As the server made it. */
+  /** As the API server stored it. */
   readonly object: KubeObject
 }
 
-export interface Application {
+/** What the simulation stores in place of a manifest that it cannot run as written. */
+export interface Substitute {
+  readonly object: TreeMap
+  /** Whether the API server accepts the original depends on how the cluster is set up, so only the substitute is validated. */
+  readonly skipsValidation?: true
+}
+
+export interface ApplyOptions {
+  readonly substitutes?: ReadonlyMap<Manifest, Substitute>
+  /** API groups whose CRDs were assumed. The real cluster may serve more kinds and versions of them. */
+  readonly assumedGroups?: readonly string[]
+}
+
+export interface ApplyResult {
   readonly history: History
   readonly applied: readonly Applied[]
+  readonly rejected: readonly Manifest[]
+  /** Custom resources for which the cluster has no CRD. */
+  readonly unvalidated: readonly Manifest[]
   readonly findings: readonly Finding[]
+}
+
+interface Session extends ApplyOptions {
+  history: History
+  readonly applied: Applied[]
+  readonly rejected: Manifest[]
+  readonly unvalidated: Manifest[]
+  readonly findings: Finding[]
+  /** The first manifest of each object. */
+  readonly seen: Map<string, Manifest>
 }
 
 const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
 
-type Answered = readonly [History, HttpResponse]
+/** JSON.stringify throws on a bigint, which is how YAML integers above 2^53 are read. */
+function stringifyJson(value: unknown): string {
+  try {
+    return JSON.stringify(value)
+  } catch {
+    const marked = JSON.stringify(value, (_key, item) => (typeof item === 'bigint' ? `\0int:${item}` : item))
+    return marked.replace(/"\\u0000int:(-?\d+)"/g, '$1')
+  }
+}
 
-function ask(history: History, method: string, path: string, type: string, body: unknown): Answered {
+function send(session: Session, method: 'POST' | 'PATCH', path: string, body: unknown): HttpResponse {
+  const type = method === 'POST' ? 'application/json' : 'application/apply-patch+yaml'
   const headers = { 'content-type': type, 'user-agent': 'kubefold-check' }
-  const request = { method, path, headers, body: JSON.stringify(body) }
+  const request = { method, path, headers, body: stringifyJson(body) }
   const fact: HttpFact = { type: 'http/arrived', request, user: ADMINISTRATOR }
-  const [after, response] = answerHttp(history.world, fact)
-  return [after === history.world ? history : withDeed(history, fact, after), response]
+  const [world, response] = answerHttp(session.history.world, fact)
+  if (world !== session.history.world) session.history = withDeed(session.history, fact, world)
+  return response
 }
 
-const post = (history: History, path: string, body: unknown): Answered =>
-  ask(history, 'POST', path, 'application/json', body)
-
-type Metadata = { readonly name?: string; readonly namespace?: string; readonly generateName?: string }
-
-const metadataOf = ({ object }: Manifest): Metadata =>
-  typeof object.metadata === 'object' && object.metadata !== null ? (object.metadata as Metadata) : {}
-
-/** `Deployment default/web`, `Node one`, `Policy without a name` */
-export function titleOf(manifest: Manifest): string {
-  const { apiVersion, kind = 'object' } = manifest.object
-  const { name, generateName, namespace } = metadataOf(manifest)
-  const called = name ?? generateName
-  if (called === undefined) return `${String(kind)} without a name`
-  const served = kindOfObject(String(apiVersion), String(kind))
-  const place = served?.namespaced ? (namespace ?? 'default') : namespace
-  return `${String(kind)} ${place === undefined ? '' : `${place}/`}${called}`
-}
-
-const finding = (manifest: Manifest, severity: Severity, message: string, path: readonly string[] = []): Finding => ({
-  severity,
-  place: manifest.placeOf(path),
-  object: titleOf(manifest),
-  message,
-})
-
-// ---- kinds that are not served ----
-
-/** Groups of files that configure programs: they are written like objects, and no cluster takes them. */
-const CONFIGURES = /\.config\.k8s\.io$|^(?:apiserver|audit|kubeadm|client\.authentication)\.k8s\.io$|^kind\.x-k8s\.io$/
-
-const BUILT_IN_GROUP = /^(?:[a-z]+|[a-z.]+\.k8s\.io)?$/
-
-/** What to say about a kind that is not served: another version, a custom resource, or a mistake. */
-function unknownKind(manifest: Manifest): Finding {
-  const { apiVersion, kind } = manifest.object
-  if (typeof apiVersion !== 'string' || typeof kind !== 'string')
-    return finding(
-      manifest,
-      'error',
-      `it says no ${typeof kind === 'string' ? 'apiVersion' : 'kind'}, so nobody knows what it is`,
-    )
-  const [version, group] = splitGroupVersion(apiVersion)
-  if (CONFIGURES.test(group))
-    return finding(
-      manifest,
-      'warning',
-      'this configures a program and is no object of a cluster, which would refuse it: it was passed over',
-      ['kind'],
-    )
-  const elsewhere = allServed().find((served) => served.kind === kind)
-  if (elsewhere)
-    return finding(
-      manifest,
-      'error',
-      `Kubernetes v1.36 serves no ${kind} as ${apiVersion}; it serves ${joinGroupVersion(elsewhere.group, elsewhere.version)}`,
-      ['apiVersion'],
-    )
-  if (BUILT_IN_GROUP.test(group) || group === '')
-    return finding(
-      manifest,
-      'error',
-      `Kubernetes v1.36 knows no kind "${kind}" in ${group || 'the core group'}, version ${version}`,
-      ['kind'],
-    )
-  return finding(manifest, 'note', 'no manifest defines this kind: it was passed over', ['kind'])
-}
-
-// ---- refusals ----
-
-const STRICT = /(?:unknown|duplicate) field "((?:[^"\\]|\\.)+)"/g
-const GO_FIELD = /Go struct field \w+\.([\w.]+) of type/
-
-const prefixOf = (message: string): string => message.replace(/^.*? (?:strict decoding error|json): /s, '')
-
-/** What the server refused, at the fields that it names. */
-function refusal(
-  manifest: Manifest,
-  { message = '', details, reason }: Status,
-  applied: readonly Applied[],
-): readonly Finding[] {
-  const twin = reason === 'AlreadyExists' && applied.find((one) => titleOf(one.manifest) === titleOf(manifest))
-  if (twin)
-    return [
-      finding(manifest, 'error', `it is there already, from ${placeText(twin.manifest.place)}`, ['metadata', 'name']),
-    ]
-  const causes = details?.causes ?? []
-  if (causes.length > 0)
-    return causes.map(({ field = '', message: why }) =>
-      finding(manifest, 'error', `${field}: ${why}`, fieldPath(field)),
-    )
-  const strict = [...message.matchAll(STRICT)]
-  if (strict.length > 0) return strict.map(([says, field]) => finding(manifest, 'error', says, fieldPath(field!)))
-  const mistyped = GO_FIELD.exec(message)?.[1]
-  return [finding(manifest, 'error', mistyped ? prefixOf(message) : message, fieldPath(mistyped ?? 'metadata'))]
-}
-
-// ---- applying ----
-
-const isNamespace = ({ object }: Manifest): boolean => object.kind === 'Namespace' && object.apiVersion === 'v1'
-
-/** What others need is made before them; the order of files decides about the rest. */
-const EARLY = ['PriorityClass', 'StorageClass', 'ServiceAccount', 'Secret', 'ConfigMap']
-
-const rank = ({ object }: Manifest): number => {
-  const index = EARLY.indexOf(String(object.kind))
-  return index < 0 ? EARLY.length : index
-}
-
-const pathOf = ({ group, version, plural, namespaced }: ServedKind, namespace: string): string => {
+function collectionPath({ group, version, plural, namespaced }: ServedKind, namespace: string): string {
   const root = group ? `/apis/${group}/${version}` : `/api/${version}`
-  const place = namespaced ? `/namespaces/${namespace}` : ''
-  return `${root}${place}/${plural}?fieldValidation=Strict&fieldManager=kubefold-check`
+  return `${root}${namespaced ? `/namespaces/${encodeURIComponent(namespace)}` : ''}/${plural}`
 }
 
-const isThere = ({ body }: HttpResponse): boolean => (body as Status | undefined)?.reason === 'AlreadyExists'
-
-/** What the cluster brought along is changed, as `kubectl apply` does it. */
-function sendManifest(history: History, manifest: Manifest, served: ServedKind, before: readonly Applied[]): Answered {
-  const path = pathOf(served, namespaceOf(manifest))
-  const created = post(history, path, manifest.object)
-  if (!isThere(created[1]) || before.some((one) => titleOf(one.manifest) === titleOf(manifest))) return created
-  const own = path.replace('?', `/${metadataOf(manifest).name}?force=true&`)
-  return ask(history, 'PATCH', own, 'application/apply-patch+yaml', manifest.object)
+/** Creates the object, or applies it on top of one that the cluster already has. */
+function write(session: Session, manifest: Manifest, served: ServedKind, isDryRun: boolean): HttpResponse {
+  const path = collectionPath(served, namespaceOf(manifest))
+  const query = `?fieldValidation=Strict&fieldManager=kubefold-check${isDryRun ? '&dryRun=All' : ''}`
+  const created = send(session, 'POST', path + query, manifest.object)
+  if ((created.body as Status | undefined)?.reason !== 'AlreadyExists') return created
+  return send(session, 'PATCH', `${path}/${encodeURIComponent(nameOf(manifest)!)}${query}&force=true`, manifest.object)
 }
 
-/** Built in, or defined by a manifest that came before. */
-function kindIn({ world }: History, { object }: Manifest): ServedKind | undefined {
-  const { apiVersion, kind } = object
-  const isMeant = (one: ServedKind) => one.kind === kind && joinGroupVersion(one.group, one.version) === apiVersion
-  return kindOfObject(String(apiVersion), String(kind)) ?? kindsIn(world.server.store).find(isMeant)
+const isRejection = ({ code }: HttpResponse): boolean => code >= 400
+
+const customKinds = ({ history }: Session): readonly ServedKind[] =>
+  kindsIn(history.world.server.store).filter(({ custom }) => custom !== undefined)
+
+function servedKindOf(session: Session, manifest: Manifest): ServedKind | undefined {
+  const { apiVersion, kind } = manifest.object
+  const isMeant = (one: ServedKind): boolean =>
+    one.kind === kind && joinGroupVersion(one.group, one.version) === apiVersion
+  return builtInKindOf(manifest) ?? customKinds(session).find(isMeant)
 }
 
-function applyOne(history: History, manifest: Manifest, before: readonly Applied[]): Application {
-  const served = kindIn(history, manifest)
-  if (!served) return { history, applied: [], findings: [unknownKind(manifest)] }
-  const [next, { body, headers }] = sendManifest(history, manifest, served, before)
-  if (isFailure(body as never))
-    return { history: next, applied: [], findings: refusal(manifest, body as unknown as Status, before) }
-  const findings = [headers.Warning ?? []].flat().map((text) => warned(manifest, text))
-  return { history: next, applied: [{ manifest, served, object: body as unknown as KubeObject }], findings }
+function skipUnknown(session: Session, manifest: Manifest): void {
+  const defined = customKinds(session).filter(({ group }) => !session.assumedGroups?.includes(group))
+  const finding = unknownKindFinding(manifest, defined)
+  if (finding) session.findings.push(finding)
+  if (finding?.severity === 'error') session.rejected.push(manifest)
+  else if (isCustomResource(manifest)) session.unvalidated.push(manifest)
 }
 
-const warned = (manifest: Manifest, header: string): Finding => {
-  const text = /^299 \S+ (".*")$/s.exec(header)?.[1]
-  const message = text ? (JSON.parse(text) as string) : header
-  const field = /^([\w.[\]]+): /.exec(message)?.[1] ?? /field "([^"]+)"/.exec(message)?.[1] ?? ''
-  return finding(manifest, 'warning', message, fieldPath(field))
+/** Several files often declare the same Namespace, or repeat an object unchanged. kubectl accepts that. */
+function skipDuplicate(session: Session, manifest: Manifest, first: Manifest): void {
+  const isRepeated = first.place.file !== manifest.place.file && sameTree(first.object, manifest.object)
+  if (isRepeated) return
+  session.findings.push(
+    findingAt(manifest, ['metadata', 'name'], kindOf(manifest) === 'Namespace' ? 'warning' : 'error', {
+      rule: 'duplicate-object',
+      message: `the object is already defined at ${placeText(first.place)}`,
+      fix: 'Rename or remove one of the two: the one that is applied last overwrites the other.',
+    }),
+  )
 }
 
-function applyAll(begin: History, manifests: readonly Manifest[], before: readonly Applied[] = []): Application {
-  let history = begin
-  const [applied, findings]: [Applied[], Finding[]] = [[...before], []]
-  for (const manifest of manifests) {
-    const one = applyOne(history, manifest, applied)
-    history = one.history
-    applied.push(...one.applied)
-    findings.push(...one.findings)
+function applyOne(session: Session, original: Manifest): void {
+  const served = servedKindOf(session, original)
+  if (!served) return skipUnknown(session, original)
+  const identity = `${groupOf(original)} ${titleOf(original)}`
+  const first = nameOf(original) === undefined ? undefined : session.seen.get(identity)
+  if (first) return skipDuplicate(session, original, first)
+  session.seen.set(identity, original)
+  const substitute = session.substitutes?.get(original)
+  const manifest = substitute ? { ...original, object: substitute.object } : original
+  const validated = substitute && !substitute.skipsValidation ? write(session, original, served, true) : undefined
+  const response = validated && isRejection(validated) ? validated : write(session, manifest, served, false)
+  const body: unknown = response.body
+  if (isRejection(response)) {
+    session.rejected.push(original)
+    session.findings.push(...rejectionFindings(original, served, body as Status))
+    return
   }
-  return { history, applied, findings }
+  session.applied.push({ manifest, served, object: body as KubeObject })
+  const warnings = [(validated ?? response).headers.Warning ?? []].flat()
+  session.findings.push(...warnings.map((text) => warningFinding(original, text)))
 }
 
-// ---- namespaces ----
+/** Whether a missing namespace is an error is decided with the other references. */
+function createMissingNamespaces(session: Session, manifests: readonly Manifest[]): void {
+  const namespaced = manifests.filter((manifest) => builtInKindOf(manifest)?.namespaced ?? true)
+  for (const name of new Set(namespaced.map(namespaceOf)))
+    if (!getObject(session.history.world.server.store, 'namespaces', name))
+      send(session, 'POST', '/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } })
+}
 
-const namespaceOf = (manifest: Manifest): string => metadataOf(manifest).namespace ?? 'default'
+/** Kinds that take effect only after a controller has seen them. */
+const PREPARATION = ['CustomResourceDefinition', 'LimitRange', 'ResourceQuota']
 
-const isNamespaced = (manifest: Manifest): boolean =>
-  kindOfObject(String(manifest.object.apiVersion), String(manifest.object.kind))?.namespaced ??
-  metadataOf(manifest).namespace !== undefined
+/** Time for a new namespace to get its ServiceAccount, a quota its status, and a CRD its API. */
+const PREPARATION_TIME = seconds(5)
 
-/** Namespaces that the manifests name and do not hold are taken to be there; the first to name one says so. */
-function missingNamespaces(begin: History, manifests: readonly Manifest[]): Application {
-  let history = begin
-  const findings: Finding[] = []
-  for (const manifest of manifests.filter(isNamespaced)) {
-    const name = namespaceOf(manifest)
-    if (getObject(history.world.server.store, 'namespaces', name)) continue
-    const [next, { code }] = post(history, '/api/v1/namespaces', {
-      apiVersion: 'v1',
-      kind: 'Namespace',
-      metadata: { name },
-    })
-    history = next
-    const note = `namespace "${name}" is not among the manifests; it is taken to be there`
-    if (code < 300) findings.push(finding(manifest, 'note', note, ['metadata', 'namespace']))
+/** Kinds that admission or the kubelet looks up, in the order in which they are applied. */
+const EARLY = ['PriorityClass', 'RuntimeClass', 'IngressClass', 'StorageClass', 'ServiceAccount', 'Secret', 'ConfigMap']
+
+const rankOf = (manifest: Manifest): number =>
+  EARLY.includes(kindOf(manifest)) ? EARLY.indexOf(kindOf(manifest)) : EARLY.length
+
+const phaseOf = (manifest: Manifest): number =>
+  builtInKindOf(manifest)?.kind === 'Namespace' ? 0 : PREPARATION.includes(kindOf(manifest)) ? 1 : 2
+
+/** Applies namespaces first, then what other objects depend on, then the rest in the order of the input. */
+export function applyManifests(
+  history: History,
+  manifests: readonly Manifest[],
+  options: ApplyOptions = {},
+): ApplyResult {
+  const session: Session = {
+    ...options,
+    history,
+    applied: [],
+    rejected: [],
+    unvalidated: [],
+    findings: [],
+    seen: new Map(),
   }
-  return { history, applied: [], findings }
-}
-
-const isDefinition = ({ object }: Manifest): boolean => object.kind === 'CustomResourceDefinition'
-
-/** So long it takes until a new namespace has its ServiceAccount, and a new kind is served. */
-const NAMESPACE_TIME = seconds(5)
-
-/** Namespaces and new kinds first, then what others need, then the rest in the order of the files. */
-export function applyManifests(begin: History, manifests: readonly Manifest[]): Application {
-  const spaces = applyAll(begin, manifests.filter(isNamespace))
-  const missing = missingNamespaces(spaces.history, manifests)
-  const kinds = applyAll(missing.history, manifests.filter(isDefinition), spaces.applied)
-  const ready = passTime(kinds.history, kinds.history.world.now + NAMESPACE_TIME)
-  const others = manifests
-    .filter((manifest) => !isNamespace(manifest) && !isDefinition(manifest))
-    .sort((one, other) => rank(one) - rank(other))
-  const rest = applyAll(ready, others, kinds.applied)
-  return { ...rest, findings: [...spaces.findings, ...missing.findings, ...kinds.findings, ...rest.findings] }
+  const inPhase = (phase: number): Manifest[] => manifests.filter((manifest) => phaseOf(manifest) === phase)
+  for (const manifest of inPhase(0)) applyOne(session, manifest)
+  createMissingNamespaces(session, manifests)
+  for (const manifest of inPhase(1)) applyOne(session, manifest)
+  session.history = passTime(session.history, session.history.world.now + PREPARATION_TIME)
+  for (const manifest of inPhase(2).sort((one, other) => rankOf(one) - rankOf(other))) applyOne(session, manifest)
+  const { applied, rejected, unvalidated, findings } = session
+  return { history: session.history, applied, rejected, unvalidated, findings }
 }

@@ -13,9 +13,9 @@ import {
   type Finished,
   isFileFailure,
 } from '../../shell/command.ts'
+import { checkManifests } from '../check-manifests.ts'
 import { type Finding, findingText } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
-import { tryPlain } from '../trials/plain.ts'
 import { isCheck } from './check-file.ts'
 import { type How, runChecksWith, tableText } from './each.ts'
 import { inputsFor, type TextFile } from './inputs.ts'
@@ -66,7 +66,7 @@ function tryFile(place: Place, file: TextFile, how: How): readonly Told[] {
   const { manifests, findings } = readManifests(file.text, file.path)
   if (findings.length > 0) return [{ findings, says: 'nothing was tried' }]
   const checks = manifests.filter(({ object }) => isCheck(object))
-  if (checks.length === 0) return [tryPlain(manifests, how.seed)]
+  if (checks.length === 0) return [checkManifests(manifests, how.seed)]
   const beside = (read: typeof filesAt) => (path: string) => read(place, `${folderOf(file.path)}${path}`)
   const luggage = { neighbours: manifests, read: beside(filesAt), find: beside(found) }
   return checks.map((manifest) => {

@@ -1,12 +1,13 @@
 /**
  * Tries checks, away from the page, which goes on drawing. Whoever has seen enough ends the worker: nothing in it is anybody's work.
  */
+
+import { checkManifests } from '../../../engine/check/check-manifests.ts'
 import { type Finding, headline, placeText } from '../../../engine/check/manifests/finding.ts'
 import { type Manifest, readManifests } from '../../../engine/check/manifests/manifest.ts'
 import { isCheck, readCheckFile } from '../../../engine/check/spec/check-file.ts'
 import { type CheckResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
 import { runCheck } from '../../../engine/check/spec/run-check.ts'
-import { tryPlain } from '../../../engine/check/trials/plain.ts'
 import type { Shared } from '../../../engine/cluster/history.ts'
 import '../../../engine/parts/index.ts'
 import type { FileProblem } from './problems.ts'
@@ -60,7 +61,7 @@ const triedOf = (tried: CheckResult): Tried => ({
 })
 
 function plainlyTried(manifests: readonly Manifest[]): Tried {
-  const { says, findings } = tryPlain(manifests, SEED)
+  const { says, findings } = checkManifests(manifests, SEED)
   return { says, told: findings.map(toldOf) }
 }
 

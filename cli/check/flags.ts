@@ -1,0 +1,71 @@
+/** The flags of `kubefold check`, and how their values are read. */
+import { similarName } from '../../engine/check/manifests/similar-name.ts'
+import { SCENARIO_NAMES, type ScenarioName } from '../../engine/check/scenarios/result.ts'
+import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
+import { parseDuration } from '../../engine/std/duration.ts'
+import type { Millis } from '../../engine/std/time.ts'
+import { PAGE_FLAG, WORLD_FLAGS } from '../begin.ts'
+import { type Flag, type Given, UsageProblem } from '../command.ts'
+
+export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
+  scenarios: {
+    value: 'NAMES',
+    help: `Scenarios to run, separated by commas: all, none, ${SCENARIO_NAMES.join(', ')}.`,
+  },
+  static: { help: 'Only decode, validate and lint. Nothing is simulated, and Checks are not run.' },
+  config: { value: 'FILE', help: 'The Config to use instead of the nearest kubefold.yaml.' },
+  exclude: { value: 'PATTERN', isRepeatable: true, help: 'Skip files and folders, in .gitignore syntax.' },
+  values: { value: 'FILE', isRepeatable: true, help: 'A values file for Helm charts.' },
+  set: { value: 'KEY=VALUE', isRepeatable: true, help: 'A value for Helm charts, as for helm --set.' },
+  namespace: { value: 'NAME', help: 'The namespace of Helm releases and of objects that specify none.' },
+  nodes: { value: 'N', help: 'Use N nodes with 2 CPUs and 4 GiB each instead of inferring the nodes.' },
+  timeout: { value: 'TIME', default: '15m', help: 'How long to wait for readiness, in simulated time.' },
+  seed: WORLD_FLAGS.seed,
+  lint: { value: 'NAMES', help: 'Turn lints or groups on and off: all,latest-tag=off.' },
+  'list-lints': { help: 'List the lints. A star marks those that are on by default.' },
+  strict: { help: 'Fail on warnings too.' },
+  'no-assumptions': { help: 'Report every assumption as an error.' },
+  'allow-inconclusive': { help: 'Exit with 0 instead of 4 if the result is inconclusive.' },
+  runs: { value: 'N', help: 'The number of runs of each Check, instead of its spec.runs.' },
+  each: { value: 'FILES', help: 'Run the Checks against each of these files in place of their own manifests.' },
+  page: PAGE_FLAG,
+  json: { help: 'Print the report as JSON.' },
+  report: { value: 'FILES', help: 'Also write reports, separated by commas: .sarif, .xml (JUnit), .md or .json.' },
+  verbose: { help: 'Print every warning, assumption and skipped file in full.' },
+}
+
+const MAX_NODES = 5000
+
+const optionalCount = (given: Given, flag: string, most: number): number | undefined =>
+  given.text(flag) === undefined ? undefined : given.number(flag, { least: 1, most })
+
+export const nodeCountOf = (given: Given): number | undefined => optionalCount(given, 'nodes', MAX_NODES)
+
+export const runsOf = (given: Given): number | undefined => optionalCount(given, 'runs', MAX_RUNS)
+
+export function timeoutOf(given: Given): Millis {
+  const text = given.text('timeout') ?? ''
+  const time = parseDuration(text)
+  if (typeof time === 'number' && time > 0) return time
+  throw new UsageProblem(`--timeout must be a duration such as 90s or 15m, not "${text}"`)
+}
+
+/** Undefined if the flag is absent, which leaves the choice to the Config. */
+export function scenariosOf(given: Given): readonly ScenarioName[] | undefined {
+  const names = given
+    .text('scenarios')
+    ?.split(',')
+    .map((name) => name.trim())
+  if (!names) return undefined
+  const known = ['all', 'none', ...SCENARIO_NAMES]
+  const unknown = names.find((name) => !known.includes(name))
+  if (unknown !== undefined) {
+    const meant = similarName(unknown, known)
+    const hint = meant ? `Did you mean "${meant}"?` : `Use ${known.join(', ')}.`
+    throw new UsageProblem(`--scenarios: there is no scenario "${unknown}". ${hint}`)
+  }
+  const chosen = SCENARIO_NAMES.filter((name) => names.includes(name) || names.includes('all'))
+  if (chosen.length > 0 && given.isOn('static'))
+    throw new UsageProblem('--scenarios needs the simulation, which --static turns off. Use one of the two.')
+  return chosen
+}

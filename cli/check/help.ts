@@ -1,0 +1,42 @@
+/** The text of `kubefold check --help`. */
+import { describeFault, FAULT_KINDS } from '../../engine/check/spec/faults.ts'
+import { columns } from '../command.ts'
+
+export const ABOUT =
+  'Deploys manifests, kustomize overlays and Helm charts to a simulated cluster and reports what fails, and why.'
+
+export const DETAILS = `A PATH is a file, a folder, or - for standard input. In a folder, each top-level kustomization, chart and set of plain
+manifests is an application, and gets a cluster of its own. Images that kubefold has no model of run as stand-ins, and the
+nodes are inferred from the manifests. The report lists every such assumption; kubefold.yaml replaces them with facts
+(\`kubefold init\` writes one).
+
+Examples:
+  kubefold check .                                    check everything in a repository
+  kubefold check deploy/prod --scenarios all          also drain nodes, roll out, lose a node and a zone, and re-apply
+  kubefold check charts/web --values prod.yaml        render a chart with values
+  kubectl get all -o yaml | kubefold check -          check what a cluster runs today
+
+A document of kind Check states what must hold for the other documents of its file, or for the manifests that it names.
+kubefold searches for faults that violate it and shrinks the counterexample:
+
+  apiVersion: kubefold/v1
+  kind: Check
+  metadata: {name: web-survives}
+  spec:
+    faults: {kinds: [NodeDrain, PodDeletion]}
+    expect:
+    - always: pods.labelled('app=web').ready().size() >= 2
+    - eventually: ready
+
+Faults:
+${columns(FAULT_KINDS.map((kind) => [kind, describeFault(kind)]))}
+
+To silence a lint for one object, annotate it with the reason:
+  ignore.kubefold/host-path: collects the node's logs
+
+Exit codes:
+  0  passed
+  1  failed: an object was rejected or did not become ready, a scenario failed, or an expectation was violated
+  2  the command line or the Config is wrong, a file cannot be read, or there is nothing to check
+  3  internal error
+  4  inconclusive: nothing failed, but something could not be decided`

@@ -1,0 +1,95 @@
+/** Reads the input of `kubefold check`, checks its applications, and runs its Checks. */
+import { assumptionError, checkApplications } from '../../engine/check/applications.ts'
+import type { Environment } from '../../engine/check/cluster/environment.ts'
+import type { Config } from '../../engine/check/config/config.ts'
+import type { Choice } from '../../engine/check/lints/lints.ts'
+import { type Finding, placeText } from '../../engine/check/manifests/finding.ts'
+import { readManifests } from '../../engine/check/manifests/manifest.ts'
+import type { ApplicationResult, Report } from '../../engine/check/report.ts'
+import type { ScenarioName } from '../../engine/check/scenarios/result.ts'
+import type { Application } from '../../engine/check/sources/application.ts'
+import { loadManifests, loadSources, type SourceOptions, type Sources } from '../../engine/check/sources/discover.ts'
+import { isCheck } from '../../engine/check/spec/check-file.ts'
+import type { CheckResult } from '../../engine/check/spec/result.ts'
+import type { Millis } from '../../engine/std/time.ts'
+import { UsageProblem } from '../command.ts'
+import { startProgress } from '../progress.ts'
+import { runChecks } from './checks.ts'
+import { diskFiles } from './files.ts'
+import { withoutLinted } from './lints.ts'
+
+export interface RunOptions extends SourceOptions {
+  readonly config: Config
+  readonly seed: number
+  readonly timeout: Millis
+  readonly nodeCount: number | undefined
+  readonly runs: number | undefined
+  readonly lints: Choice
+  readonly scenarios: readonly ScenarioName[] | undefined
+  readonly isStatic: boolean
+  readonly forbidsAssumptions: boolean
+  /** The page that the link to a counterexample opens. */
+  readonly page: string
+}
+
+function requireInput({ applications, checkFiles, findings, skipped }: Sources, paths: readonly string[]): void {
+  const hasContent = applications.some((one) => one.manifests.length + one.findings.length > 0)
+  if (hasContent || checkFiles.length + findings.length > 0) return
+  const reasons = skipped.slice(0, 5).map(({ file, reason }) => `\n  skipped ${file}: ${reason}`)
+  const more = skipped.length > reasons.length ? `\n  and ${skipped.length - reasons.length} more` : ''
+  const where = paths.map((path) => (path === '-' ? 'standard input' : path)).join(', ') || 'the sources of the Config'
+  throw new UsageProblem(`nothing to check: found no Kubernetes objects in ${where}${reasons.join('')}${more}`)
+}
+
+/** Without a simulation, the manifests beside a Check are validated like any others. */
+function besideCheck({ path, text }: Sources['checkFiles'][number]): Application {
+  const { manifests } = readManifests(text, path)
+  const findings = manifests
+    .filter(({ object }) => isCheck(object))
+    .map(({ place }): Finding => ({ severity: 'note', place, message: 'this Check was not run, because of --static' }))
+  const others = manifests.filter(({ object }) => !isCheck(object))
+  return { name: path, type: 'manifests', path, manifests: others, findings, assumptions: [] }
+}
+
+const keyOf = ({ place, message }: Finding): string => `${placeText(place)} ${message}`
+
+/** A Check reports the problems of the manifests that it names, and chooses their lints. */
+function withoutRepeats(result: ApplicationResult, checks: readonly CheckResult[]): ApplicationResult {
+  if (checks.length === 0) return result
+  const reported = new Set(checks.flatMap(({ findings }) => findings).map(keyOf))
+  return { ...result, findings: withoutLinted(result.findings, checks).filter((one) => !reported.has(keyOf(one))) }
+}
+
+export async function runCheckCommand(options: RunOptions): Promise<Report> {
+  const { config, seed, timeout, nodeCount, isStatic, runs, page } = options
+  const progress = startProgress()
+  const onProgress = (text: string): void => progress.note(() => text)
+  const sources = loadSources(diskFiles, options)
+  requireInput(sources, options.paths)
+  const existing = loadManifests(diskFiles, config.existing ?? [], { config })
+  const environment: Environment = { config, existing: existing.manifests, ...(nodeCount && { nodeCount }) }
+  const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])]
+  const results = checkApplications(applications, {
+    ...{ environment, seed, timeout, isStatic, onProgress },
+    lints: [options.lints, config.lints],
+    scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
+  })
+  progress.end()
+  const checks = isStatic
+    ? []
+    : await runChecks(sources.checkFiles, { seed, runs, page, lints: options.lints, environment })
+  const assumptions = [...results, ...checks].flatMap((one) => ('assumptions' in one ? one.assumptions : []))
+  const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
+  return {
+    files: sources.fileCount,
+    ...(nodeCount && { nodes: nodeCount }),
+    ...{ seed, timeout, isStatic, checks },
+    applications: results.map((result) => withoutRepeats(result, checks)),
+    findings: [
+      ...sources.findings,
+      ...existing.findings,
+      ...new Map(forbidden.map((one) => [keyOf(one), one])).values(),
+    ],
+    skipped: sources.skipped,
+  }
+}

@@ -1,0 +1,123 @@
+/** Checks one application: validates it, simulates it, lints it and runs the scenarios. */
+import type { Millis } from '../std/time.ts'
+import { type Deployed, deploy } from './cluster/deploy.ts'
+import type { Environment } from './cluster/environment.ts'
+import { install } from './cluster/install.ts'
+import { type PlanOptions, planCluster } from './cluster/plan.ts'
+import { NO_NODES, startCluster } from './cluster/start.ts'
+import { findLints } from './lints/find.ts'
+import type { Choice } from './lints/lints.ts'
+import type { Finding } from './manifests/finding.ts'
+import { findingAt, kindOf, titleOf } from './manifests/identity.ts'
+import { type Inventory, inventoryOf } from './manifests/inventory.ts'
+import type { Manifest } from './manifests/manifest.ts'
+import type { ApplicationResult, ObjectResult } from './report.ts'
+import type { ScenarioName } from './scenarios/result.ts'
+import { runScenarios } from './scenarios/run.ts'
+import type { Application } from './sources/application.ts'
+
+export interface ApplicationOptions {
+  readonly environment: Environment
+  readonly seed: number
+  readonly timeout?: Millis
+  /** Validate and lint without simulating. */
+  readonly isStatic?: boolean
+  /** The first choice that mentions a lint decides. */
+  readonly lints?: readonly Choice[]
+  readonly scenarios?: readonly ScenarioName[]
+  /** The objects of other applications that may share the cluster. */
+  readonly neighbours?: Inventory | undefined
+  readonly onProgress?: (text: string) => void
+}
+
+type Outcome = Omit<ApplicationResult, 'name' | 'type' | 'path'>
+
+const objectResult = (manifest: Manifest, verdict: ObjectResult['verdict']): ObjectResult => ({
+  object: titleOf(manifest),
+  get place() {
+    return manifest.place
+  },
+  verdict,
+})
+
+function validate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): Outcome {
+  const empty = startCluster(NO_NODES, options.seed)
+  const planning = planCluster(manifests, options, empty.world, false)
+  const { history, applied, unvalidated, findings, assumptions } = install(
+    empty,
+    planning,
+    options.environment.existing,
+  )
+  const lints = findLints({ world: history.world, applied, ...{ isStatic: true } }, options.lints ?? [])
+  return {
+    nodes: 0,
+    readyAfter: undefined,
+    objects: [
+      ...applied.map(({ manifest }) => objectResult(manifest, 'valid')),
+      ...unvalidated.map((manifest) => objectResult(manifest, 'unjudged')),
+    ],
+    findings: [...findings, ...lints],
+    assumptions: assumptions.filter(({ topic }) => topic !== 'add-ons'),
+    scenarios: [],
+  }
+}
+
+function simulate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): Outcome {
+  const { lints = [], scenarios: names = [], onProgress } = options
+  const deployed: Deployed = deploy(manifests, {
+    ...options,
+    hasSpareCapacity: names.length > 0,
+    onProgress: (elapsed) => onProgress?.(`waiting for Pods, ${elapsed / 1000} s of simulated time`),
+  })
+  const { world, applied, verdicts, unvalidated } = deployed
+  onProgress?.('running lints')
+  const linted = findLints({ world, applied }, lints)
+  const scenarios = names.length > 0 ? runScenarios(deployed, names, onProgress) : undefined
+  return {
+    nodes: world.machines.size,
+    readyAfter: deployed.readyAfter,
+    objects: [
+      ...applied.map((one) => objectResult(one.manifest, verdicts.get(one)!)),
+      ...unvalidated.map((manifest) => objectResult(manifest, 'unjudged')),
+    ],
+    findings: [...deployed.findings, ...(scenarios?.findings ?? []), ...linted],
+    assumptions: [...deployed.assumptions, ...(scenarios?.assumptions ?? [])],
+    scenarios: scenarios?.results ?? [],
+  }
+}
+
+/** The most Pods that one application is simulated with. */
+export const MAX_PODS = 10_000
+
+function tooLarge(manifests: readonly Manifest[]): Finding | undefined {
+  const workloads = inventoryOf(manifests).workloads.filter(({ manifest }) => kindOf(manifest) !== 'CronJob')
+  const pods = workloads.reduce((sum, { replicas }) => sum + replicas, 0)
+  if (pods <= MAX_PODS) return undefined
+  const largest = workloads.reduce((one, other) => (other.replicas > one.replicas ? other : one))
+  return findingAt(largest.manifest, ['spec', 'replicas'], 'warning', {
+    rule: 'too-large',
+    isInconclusive: true,
+    message: `the application has ${pods} Pods and the limit is ${MAX_PODS}, so it was validated but not simulated`,
+    fix: 'Check it with fewer replicas, or use --static.',
+  })
+}
+
+const NOTHING: Outcome = { nodes: 0, readyAfter: undefined, objects: [], findings: [], assumptions: [], scenarios: [] }
+
+export function checkApplication(application: Application, options: ApplicationOptions): ApplicationResult {
+  const { name, type, path, manifests } = application
+  const isIncomplete = application.findings.some(
+    ({ severity, isInconclusive }) => severity === 'error' || isInconclusive,
+  )
+  const limit = options.isStatic ? undefined : tooLarge(manifests)
+  const check = options.isStatic || limit ? validate : simulate
+  const outcome = manifests.length === 0 ? NOTHING : check(manifests, { ...options, isIncomplete })
+  return {
+    ...outcome,
+    name,
+    type,
+    path,
+    findings: [...application.findings, ...(limit ? [limit] : []), ...outcome.findings],
+    assumptions: [...application.assumptions, ...outcome.assumptions],
+  }
+}

@@ -1,0 +1,22 @@
+/** Checks the manifests of one file with default settings, for the terminal and the checker page of the course. */
+import { checkApplication } from './application.ts'
+import { DEFAULT_CONFIG } from './config/config.ts'
+import type { Assumption } from './manifests/assumption.ts'
+import type { Finding } from './manifests/finding.ts'
+import type { Manifest } from './manifests/manifest.ts'
+
+export interface ManifestsResult {
+  /** A one-line summary. */
+  readonly says: string
+  readonly findings: readonly Finding[]
+  readonly assumptions: readonly Assumption[]
+}
+
+export function checkManifests(manifests: readonly Manifest[], seed: number): ManifestsResult {
+  const application = { name: '', type: 'manifests', path: '', manifests, findings: [], assumptions: [] } as const
+  const environment = { config: DEFAULT_CONFIG, existing: [] }
+  const { objects, findings, assumptions } = checkApplication(application, { environment, seed })
+  const unready = objects.filter(({ verdict }) => verdict === 'not ready').length
+  const count = `${objects.length} ${objects.length === 1 ? 'object' : 'objects'} applied`
+  return { says: `${count}; ${unready === 0 ? 'all ready' : `${unready} not ready`}`, findings, assumptions }
+}

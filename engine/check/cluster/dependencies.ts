@@ -1,0 +1,53 @@
+/** Which objects of an application fail only because another one does. Reports name the root cause alone. */
+import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { classifyImage } from '../images/classify.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { containersOf, type Workload } from '../manifests/inventory.ts'
+import { referencesOf } from '../manifests/references.ts'
+import type { Planning } from './planning.ts'
+import { backendsOf } from './selectors.ts'
+
+/** For the title of each object, the titles of those that it cannot become ready without. */
+export type Dependencies = ReadonlyMap<string, readonly string[]>
+
+/** The Services that `needs` names in the image rules of a workload. */
+function neededServices(workload: Workload, images: ImageSettings): readonly string[] {
+  if (!images.rules.some(({ needs }) => needs)) return []
+  return containersOf(workload).flatMap(({ container }) => {
+    const image = classifyImage(container.image ?? '', images, container)
+    return (image.is === 'described' ? (image.rule.needs ?? []) : []).map((address) => {
+      const [name, namespace = workload.namespace] = address.split(':')[0]!.split('.')
+      return `Service ${namespace}/${name}`
+    })
+  })
+}
+
+export function dependenciesOf(planning: Planning, images: ImageSettings): Dependencies {
+  const { input } = planning
+  const dependencies = new Map<string, string[]>()
+  const add = (title: string, others: readonly string[]): void =>
+    void dependencies.set(title, [...(dependencies.get(title) ?? []), ...others])
+  for (const { from, kind, namespace, name, isSoft } of referencesOf(input))
+    if (!isSoft && kind !== 'IngressClass') add(titleOf(from), [`${kind} ${namespace && `${namespace}/`}${name}`])
+  for (const service of input.all<Service>('Service'))
+    add(
+      titleOf(service.manifest),
+      backendsOf(planning, service).map(({ manifest }) => titleOf(manifest)),
+    )
+  for (const { manifest, namespace, object } of input.all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'))
+    add(titleOf(manifest), [`${object.spec?.scaleTargetRef?.kind} ${namespace}/${object.spec?.scaleTargetRef?.name}`])
+  for (const workload of input.workloads) add(titleOf(workload.manifest), neededServices(workload, images))
+  return dependencies
+}
+
+/** The objects that depend, directly or not, on one of `failed`. */
+export function dependentsOf(dependencies: Dependencies, failed: ReadonlySet<string>): ReadonlySet<string> {
+  const dependents = new Set<string>()
+  const isAffected = (title: string): boolean => failed.has(title) || dependents.has(title)
+  for (let size = -1; failed.size > 0 && size < dependents.size; ) {
+    size = dependents.size
+    for (const [title, others] of dependencies) if (others.some(isAffected)) dependents.add(title)
+  }
+  return dependents
+}

@@ -1,0 +1,189 @@
+/** Points from a workload that is not ready to the field of its manifest that is responsible, and suggests a fix. */
+import type { ContainerStatus } from '../../api/types.generated.ts'
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { classifyImage } from '../images/classify.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { type FieldPath, findingAt } from '../manifests/identity.ts'
+import { containersOf, type PlacedContainer, type Workload } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { statusesOf, type Why } from '../manifests/pod-problems.ts'
+
+interface Cause {
+  readonly path: FieldPath
+  readonly text: string
+  readonly fix: string
+}
+
+export interface Failure {
+  readonly manifest: Manifest
+  /** `0 of 3 replicas became available` */
+  readonly summary: string
+  readonly why: Why
+}
+
+const mentions = ({ because }: Why, pattern: RegExp): boolean => because.some((text) => pattern.test(text))
+
+const NODES_FIX = 'or change the nodes under cluster.nodes in kubefold.yaml.'
+
+/** Causes that lie in the Pod as a whole: what the cluster reports, the field, the cause and the fix. */
+const POD_CAUSES: readonly (readonly [RegExp, (workload: Workload) => FieldPath, string, string])[] = [
+  [
+    /exceeded quota|failed quota/,
+    () => ['containers', 0, 'resources'],
+    'a ResourceQuota rejects its Pods',
+    'Set requests and limits that fit the quota, or raise the quota.',
+  ],
+  [
+    /violates PodSecurity/,
+    () => ['containers', 0, 'securityContext'],
+    'Pod Security admission rejects its Pods',
+    'Set the fields that the message names, or change the pod-security.kubernetes.io/enforce label of the namespace.',
+  ],
+  [
+    /(?:maximum|minimum) \w+ usage per/,
+    () => ['containers', 0, 'resources'],
+    'a LimitRange rejects its Pods',
+    'Set requests and limits within the LimitRange.',
+  ],
+  [
+    /unbound immediate PersistentVolumeClaims|available persistent volumes to bind/,
+    () => ['volumes'],
+    'no PersistentVolume matches its claim',
+    'Make the storage class, size and access modes of the claim and the volume agree.',
+  ],
+  [
+    /Multi-Attach|ReadWriteOncePod/,
+    () => ['volumes'],
+    'several Pods need a volume that only one node or Pod can use',
+    'Use a StatefulSet with volumeClaimTemplates, a ReadWriteMany volume, or one replica.',
+  ],
+  [
+    /Insufficient |Too many pods/,
+    () => ['containers', 0, 'resources'],
+    'no node has room for its Pods',
+    `Lower the requests, ${NODES_FIX}`,
+  ],
+  [
+    /pod (?:anti-)?affinity rules/,
+    () => ['affinity'],
+    'no node satisfies its pod affinity or anti-affinity',
+    `Make the rule preferred instead of required, ${NODES_FIX}`,
+  ],
+  [
+    /topology spread constraints/,
+    () => ['topologySpreadConstraints'],
+    'no node satisfies its topology spread constraints',
+    `Use whenUnsatisfiable: ScheduleAnyway, ${NODES_FIX}`,
+  ],
+  [
+    /free ports/,
+    () => ['containers', 0, 'ports'],
+    'its hostPort is in use on every node',
+    `Remove the hostPort, ${NODES_FIX}`,
+  ],
+  [
+    /untolerated taint/,
+    () => ['tolerations'],
+    'its Pods do not tolerate the taints of the nodes that they could run on',
+    `Add a toleration, ${NODES_FIX}`,
+  ],
+  [
+    /node affinity\/selector/,
+    ({ spec }) => (spec.nodeSelector ? ['nodeSelector'] : ['affinity', 'nodeAffinity']),
+    'no node matches its nodeSelector or node affinity',
+    `Correct the labels that it requires, ${NODES_FIX}`,
+  ],
+]
+
+function podCause(workload: Workload, why: Why): Cause | undefined {
+  const [, pathOf, text = '', fix = ''] = POD_CAUSES.find(([pattern]) => mentions(why, pattern)) ?? []
+  return pathOf && { path: [...workload.specPath, ...pathOf(workload)], text, fix }
+}
+
+const PROBE_CAUSES = [
+  [
+    'startupProbe',
+    /Startup probe/,
+    'is restarted because its startup probe fails',
+    'Check the port and the path of the probe, and that failureThreshold × periodSeconds covers the start-up time.',
+  ],
+  [
+    'livenessProbe',
+    /Liveness probe/,
+    'is restarted because its liveness probe fails',
+    'Check the port and the path of the probe. If the container starts slowly, add a startupProbe that covers the start-up time.',
+  ],
+  [
+    'readinessProbe',
+    /Readiness probe/,
+    'never passes its readiness probe',
+    'Check the port and the path of the probe, and that the container can reach what it needs.',
+  ],
+] as const
+
+function containerCause(
+  { container, path }: PlacedContainer,
+  { state = {}, lastState = {}, restartCount }: ContainerStatus,
+  why: Why,
+  images: ImageSettings,
+): Cause | undefined {
+  const cause = (field: FieldPath, text: string, fix: string): Cause => ({
+    path: [...path, ...field],
+    text: `container "${container.name}" ${text}`,
+    fix,
+  })
+  const image = classifyImage(container.image ?? '', images, container)
+  if (image.is === 'unavailable')
+    return cause(['image'], `cannot pull "${container.image}": ${image.reason}`, image.fix)
+  if (/runAsNonRoot/.test(state.waiting?.message ?? ''))
+    return cause(
+      ['securityContext'],
+      'must not run as root, and its image does',
+      'Set runAsUser, or use an image with a numeric non-root user.',
+    )
+  const ended = state.terminated ?? lastState.terminated
+  if (ended?.reason === 'OOMKilled')
+    return cause(['resources', 'limits', 'memory'], 'exceeds its memory limit (OOMKilled)', 'Raise the memory limit.')
+  const hasCrashed = ended !== undefined && ![0, 137, 143].includes(ended.exitCode)
+  const probe = PROBE_CAUSES.find(
+    ([field, pattern]) =>
+      container[field] && mentions(why, pattern) && restartCount > 0 === (field !== 'readinessProbe'),
+  )
+  if (probe && !hasCrashed && (state.running || ended)) return cause([probe[0]], probe[2], probe[3])
+  const field = container.command ? 'command' : container.args ? 'args' : 'image'
+  if (ended?.exitCode)
+    return cause(
+      [field],
+      `exits with code ${ended.exitCode}`,
+      'Check its command, its environment and its configuration.',
+    )
+  if (ended && restartCount > 0)
+    return cause(
+      [field],
+      'exits and is restarted again and again',
+      'Give it a long-running command, or run it as a Job.',
+    )
+  return undefined
+}
+
+function causeOf(workload: Workload, why: Why, images: ImageSettings): Cause | undefined {
+  const statuses = why.pods.flatMap(statusesOf).filter(({ ready, restartCount }) => !ready || restartCount > 0)
+  const causes = containersOf(workload).flatMap((placed) => {
+    const status = statuses.find(({ name }) => name === placed.container.name)
+    return (status && containerCause(placed, status, why, images)) ?? []
+  })
+  return causes[0] ?? podCause(workload, why)
+}
+
+export function diagnose(failure: Failure, workload: Workload | undefined, images: ImageSettings): Finding {
+  const { manifest, summary, why } = failure
+  const cause = workload && causeOf(workload, why, images)
+  const fix = cause?.fix ?? (why.isStuck ? undefined : 'Nothing is known to be wrong. Allow more time with --timeout.')
+  return findingAt(manifest, cause?.path ?? [], 'error', {
+    rule: 'not-ready',
+    ...(!why.isStuck && !cause && { isInconclusive: true }),
+    message: cause ? `${cause.text}; ${summary}` : summary,
+    because: why.because,
+    ...(fix && { fix }),
+  })
+}

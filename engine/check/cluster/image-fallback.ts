@@ -1,0 +1,45 @@
+/** A modelled image can fail because of something that the checker does not know. It then runs as a stand-in instead. */
+import type { Pod } from '../../api/types.generated.ts'
+import type { ImageRule, ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { classifyImage } from '../images/classify.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { statusesOf } from '../manifests/pod-problems.ts'
+import type { Planning } from './planning.ts'
+import type { Simulated } from './simulate.ts'
+
+export interface Fallback {
+  readonly rule: ImageRule
+  readonly assumption: Assumption
+}
+
+interface Untrusted {
+  readonly image: string
+  readonly reason: string
+}
+
+/** The data of an assumed Secret is made up, so a program that rejects it proves nothing. */
+function crashedOnPlaceholder(pod: Pod): readonly Untrusted[] {
+  const crashed = statusesOf(pod).filter(
+    ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.exitCode,
+  )
+  return [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
+    .filter((container) => crashed.some(({ name }) => name === container.name))
+    .map(({ image = '' }) => ({ image, reason: 'it reads a Secret or ConfigMap whose data is not in the input' }))
+}
+
+export function fallbacksFor({ failures }: Simulated, planning: Planning, images: ImageSettings): readonly Fallback[] {
+  const usingPlaceholders = new Set([...planning.usingPlaceholders].map(titleOf))
+  const fallbacks = failures.flatMap(({ manifest, why: { pods } }) =>
+    (usingPlaceholders.has(titleOf(manifest)) ? pods.flatMap(crashedOnPlaceholder) : [])
+      .filter(({ image }) => classifyImage(image, images).is === 'modelled')
+      .map(({ image, reason }): Fallback => {
+        const message = `runs as a stand-in instead of kubefold's model of it: ${reason}`
+        return {
+          rule: { match: image },
+          assumption: { topic: 'images', subject: image, message, place: manifest.place },
+        }
+      }),
+  )
+  return [...new Map(fallbacks.map((fallback) => [fallback.rule.match, fallback])).values()]
+}

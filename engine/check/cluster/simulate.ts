@@ -1,0 +1,92 @@
+/** Runs an installed application, and works out the verdict of each object and the root cause of each failure. */
+import type { Pod } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { Millis } from '../../std/time.ts'
+import { classifyImage } from '../images/classify.ts'
+import type { Applied } from '../manifests/apply.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { explain } from '../manifests/pod-problems.ts'
+import { judge, podsOf, refOf } from '../manifests/readiness.ts'
+import { dependenciesOf, dependentsOf } from './dependencies.ts'
+import type { Failure } from './diagnosis.ts'
+import type { Installed } from './install.ts'
+import type { Planning } from './planning.ts'
+import { observeRestarts, waitUntilReady } from './wait.ts'
+
+export type Readiness = 'ready' | 'not ready' | 'unjudged'
+
+export interface Simulated {
+  /** When everything had become ready, or the time was up. */
+  readonly world: World
+  /** The same, or later if Pods were observed after they had become ready. */
+  readonly observed: World
+  readonly readyAfter: Millis | undefined
+  readonly verdicts: ReadonlyMap<Applied, Readiness>
+  /** Without those that only follow from another failure. */
+  readonly failures: readonly Failure[]
+  /** Objects on which nothing acts in this cluster, with the reason. */
+  readonly unjudged: readonly (readonly [Applied, string])[]
+}
+
+export interface SimulateOptions {
+  readonly images: ImageSettings
+  readonly timeout: Millis
+  /** Also find containers that fail some time after they became ready. */
+  readonly observes: boolean
+  readonly onProgress?: ((elapsed: Millis) => void) | undefined
+}
+
+/** A plain stand-in passes its probes and never exits. */
+const canFail = ({ spec }: Pod, images: ImageSettings): boolean =>
+  spec.containers.some((container) => classifyImage(container.image ?? '', images, container).is !== 'stand-in')
+
+function lateFailures(start: World, ready: readonly Applied[], { images, timeout }: SimulateOptions) {
+  const watched = ready.map((one) => [one, podsOf(start, one.object).filter((pod) => canFail(pod, images))] as const)
+  const { world, restarted } = observeRestarts(
+    start,
+    watched.flatMap(([, pods]) => pods),
+    timeout,
+  )
+  const failures = watched.flatMap(([{ manifest }, pods]): readonly Failure[] => {
+    const own = restarted.filter((pod) => pods.some(({ metadata }) => metadata.uid === pod.metadata.uid))
+    return own.length > 0 ? [{ manifest, summary: 'it does not stay ready', why: explain(world, own) }] : []
+  })
+  return { world, failures }
+}
+
+export function simulate(installed: Installed, planning: Planning, options: SimulateOptions): Simulated {
+  const { applied, rejected, history } = installed
+  const titles = (manifests: Iterable<Applied['manifest']>): ReadonlySet<string> => new Set([...manifests].map(titleOf))
+  const dependencies = dependenciesOf(planning, options.images)
+  const [broken, unknown] = [titles([...rejected, ...planning.failing]), titles(planning.unjudged)]
+  const blocked = new Set([...broken, ...dependentsOf(dependencies, broken)])
+  const awaited = applied.filter(({ manifest }) => !blocked.has(titleOf(manifest)) && !unknown.has(titleOf(manifest)))
+  const { world, readySince } = waitUntilReady(history.world, awaited.map(refOf), options.timeout, options.onProgress)
+  const judged = new Map(awaited.map((one) => [one, judge(world, refOf(one).resource, refOf(one).key)]))
+  const ready = awaited.filter((one) => judged.get(one)!.is === 'ready')
+  const late = options.observes ? lateFailures(world, ready, options) : { world, failures: [] }
+  const all = [...judged]
+    .flatMap(([{ manifest }, verdict]): readonly Failure[] =>
+      verdict.is === 'not ready' ? [{ manifest, summary: verdict.says, why: verdict.why() }] : [],
+    )
+    .concat(late.failures)
+  const failed = titles(all.map(({ manifest }) => manifest))
+  const followOns = dependentsOf(dependencies, failed)
+  const roots = all.filter(({ manifest }) => !followOns.has(titleOf(manifest)))
+  const verdictOf = (one: Applied, title = titleOf(one.manifest)): Readiness =>
+    blocked.has(title) || failed.has(title) ? 'not ready' : (judged.get(one)?.is ?? 'unjudged')
+  const isReady =
+    readySince !== undefined && failed.size === 0 && !applied.some((one) => verdictOf(one) === 'not ready')
+  return {
+    world,
+    observed: late.world,
+    readyAfter: isReady ? readySince - history.world.now : undefined,
+    verdicts: new Map(applied.map((one) => [one, verdictOf(one)])),
+    // Objects that need each other have no root, so all of them are reported.
+    failures: roots.length > 0 ? roots : all,
+    unjudged: [...judged].flatMap(([one, verdict]) =>
+      verdict.is === 'unjudged' ? [[one, verdict.says] as const] : [],
+    ),
+  }
+}

@@ -1,0 +1,75 @@
+/** Runs a cluster until a set of objects is ready. */
+
+import { keyOf } from '../../api/object.ts'
+import type { Pod, Probe } from '../../api/types.generated.ts'
+import { run } from '../../cluster/run.ts'
+import type { World } from '../../cluster/world.ts'
+import { getObject } from '../../etcd/store.ts'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
+import { explain, statusesOf } from '../manifests/pod-problems.ts'
+import { judge, type ObjectRef } from '../manifests/readiness.ts'
+
+const POLL_INTERVAL = seconds(1)
+
+/** Everything must stay ready for this long. */
+const STABLE_FOR = seconds(10)
+
+export interface Waited {
+  readonly world: World
+  /** Since when every object has been ready; undefined if some object is not. */
+  readonly readySince: Millis | undefined
+}
+
+export function waitUntilReady(
+  start: World,
+  objects: readonly ObjectRef[],
+  timeout: Millis,
+  onProgress?: (elapsed: Millis) => void,
+): Waited {
+  let world = start
+  let readySince: Millis | undefined
+  let unready: ObjectRef | undefined
+  let judgedRevision = -1
+  const isUnready = ({ resource, key }: ObjectRef): boolean => judge(world, resource, key).is === 'not ready'
+  while (world.now - start.now < timeout && (readySince === undefined || world.now - readySince < STABLE_FOR)) {
+    world = run(world, world.now + POLL_INTERVAL)
+    onProgress?.(world.now - start.now)
+    if (world.server.store.revision === judgedRevision) continue
+    judgedRevision = world.server.store.revision
+    unready = unready && isUnready(unready) ? unready : objects.find(isUnready)
+    readySince = unready ? undefined : (readySince ?? world.now)
+  }
+  return { world, readySince }
+}
+
+function timeToFail({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): Millis {
+  return seconds(initialDelaySeconds + periodSeconds * (failureThreshold + 1))
+}
+
+/** Long enough for every liveness probe to fail, and for the kubelet to restart the container. */
+function observationTime({ spec }: Pod): Millis {
+  const probes = spec.containers.flatMap(({ livenessProbe }) => livenessProbe ?? [])
+  return Math.max(minutes(1), ...probes.map(timeToFail)) + seconds((spec.terminationGracePeriodSeconds ?? 30) + 5)
+}
+
+const restartsOf = (pod: Pod): number => statusesOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0)
+
+/** A container that exits with code 0 by itself, such as `sleep 60`, is restarted without having failed. */
+const hasFailed = (world: World, pod: Pod): boolean =>
+  statusesOf(pod).some(({ lastState }) => lastState?.terminated?.exitCode) ||
+  explain(world, [pod]).because.some((text) => text.includes('Liveness probe'))
+
+/** A Pod can be ready for a while and then fail. Runs on, and returns those of the Pods that were restarted for that. */
+export function observeRestarts(
+  start: World,
+  pods: readonly Pod[],
+  limit: Millis,
+): { readonly world: World; readonly restarted: readonly Pod[] } {
+  const duration = pods.reduce((longest, pod) => Math.max(longest, observationTime(pod)), 0)
+  const world = run(start, start.now + Math.min(duration, limit))
+  const restarted = pods.flatMap((before) => {
+    const pod = getObject(world.server.store, 'pods', keyOf(before)) as Pod | undefined
+    return pod && restartsOf(pod) > restartsOf(before) && hasFailed(world, pod) ? [pod] : []
+  })
+  return { world, restarted }
+}

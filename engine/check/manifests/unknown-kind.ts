@@ -1,0 +1,77 @@
+/** What to report about a manifest whose kind the cluster does not serve: a mistake, or a custom resource without its CRD. */
+import type { ServedKind } from '../../api/schema.ts'
+import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
+import { treeAt } from '../../std/tree.ts'
+import type { Finding } from './finding.ts'
+import { findingAt, groupOf, kindOf, nameOf } from './identity.ts'
+import type { Manifest } from './manifest.ts'
+import { isMisspelling, similarName } from './similar-name.ts'
+
+const RULE = 'unknown-kind'
+
+/** Groups of files that configure a program. They look like objects, and no cluster accepts them. */
+const CONFIGURATION_GROUP =
+  /\.config\.k8s\.io$|^(?:apiserver|audit|kubeadm|client\.authentication)\.k8s\.io$|^kind\.x-k8s\.io$/
+
+export const isConfigurationFile = (manifest: Manifest): boolean => CONFIGURATION_GROUP.test(groupOf(manifest))
+
+const apiVersionOf = ({ group, version }: ServedKind): string => joinGroupVersion(group, version)
+
+/** The group of a CustomResourceDefinition must contain a dot, so any other group is a built-in one or a mistake. */
+function isMeantAsBuiltIn(manifest: Manifest): boolean {
+  const group = groupOf(manifest)
+  const isMisspelt = (served: ServedKind): boolean =>
+    served.kind === kindOf(manifest) && (isMisspelling(group, served.group) || /^[a-z]+\.k8s\.io$/.test(group))
+  return !group.includes('.') || allServed().some((served) => served.group === group || isMisspelt(served))
+}
+
+/** Whether a CustomResourceDefinition could define this manifest's kind. */
+export const isCustomResource = (manifest: Manifest): boolean =>
+  kindOf(manifest) !== '' && !isMeantAsBuiltIn(manifest) && !isConfigurationFile(manifest)
+
+function notServed(manifest: Manifest, served: readonly ServedKind[], server: string): Finding {
+  const [kind, apiVersion] = [kindOf(manifest), String(manifest.object.apiVersion)]
+  const elsewhere = served.find((one) => one.kind === kind)
+  if (elsewhere)
+    return findingAt(manifest, ['apiVersion'], 'error', {
+      rule: RULE,
+      message: `${server} does not serve ${kind} in ${apiVersion}`,
+      fix: `Use apiVersion: ${apiVersionOf(elsewhere)}.`,
+    })
+  const meant = similarName(
+    kind,
+    served.map((one) => one.kind),
+  )
+  return findingAt(manifest, ['kind'], 'error', {
+    rule: RULE,
+    message: `${server} has no kind "${kind}" in ${apiVersion}`,
+    ...(meant && { fix: `Did you mean "${meant}"?` }),
+  })
+}
+
+const missingField = (manifest: Manifest, path: readonly string[]): Finding =>
+  findingAt(manifest, path, 'error', {
+    rule: 'invalid-manifest',
+    message: `missing required field "${path.join('.')}"`,
+  })
+
+/**
+ * Undefined for a custom resource that may be valid.
+ *
+ * @param defined The custom kinds that the cluster serves for certain, without those of CRDs that were assumed.
+ */
+export function unknownKindFinding(manifest: Manifest, defined: readonly ServedKind[]): Finding | undefined {
+  const absent = ['apiVersion', 'kind'].find((field) => typeof manifest.object[field] !== 'string')
+  if (absent) return missingField(manifest, [absent])
+  if (isConfigurationFile(manifest))
+    return findingAt(manifest, ['kind'], 'warning', {
+      rule: RULE,
+      message: 'this is the configuration file of a program, not an API object, so it was skipped',
+    })
+  if (isMeantAsBuiltIn(manifest)) return notServed(manifest, allServed(), 'Kubernetes v1.36')
+  const inGroup = defined.filter(({ group }) => group === groupOf(manifest))
+  const isDefined = inGroup.some(({ kind }) => kind === kindOf(manifest) || isMisspelling(kind, kindOf(manifest)))
+  if (isDefined) return notServed(manifest, inGroup, 'its CustomResourceDefinition')
+  const hasName = nameOf(manifest) !== undefined || treeAt(manifest.object, 'metadata', 'generateName') !== undefined
+  return hasName ? undefined : missingField(manifest, ['metadata', 'name'])
+}
