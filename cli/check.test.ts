@@ -282,10 +282,10 @@ const IGNORING = CARELESS.replace(
 test('lints are told with their place and their name, and fail only when warnings do', async () => {
   const { code, text } = await checkTexts({ 'a.yaml': CARELESS })
   expect(text).toContain(
-    'a.yaml:9:7: warning: Deployment default/web: shares a namespace of its node: hostPID [host-namespace]',
+    'a.yaml:9:7: warning: Deployment default/web: the Pod sets hostPID, so it shares a namespace with its node [host-namespace]',
   )
   expect(text).toContain(
-    'a.yaml:11:29: warning: Deployment default/web: container main has an image that may be another',
+    'a.yaml:11:29: warning: Deployment default/web: container "main" uses the mutable tag "latest"',
   )
   expect(text).toContain('; 2 warnings; all of it ready after')
   expect([code, (await checkTexts({ 'a.yaml': CARELESS }, '--strict')).code]).toEqual([0, 1])
@@ -307,10 +307,10 @@ test('lints are switched on and off by name, in groups, and by who says why', as
 
 test('what ignores nothing is told', async () => {
   const silent = IGNORING.replace('it watches', "''")
-  expect((await checkTexts({ 'a.yaml': silent })).text).toContain('this ignores nothing until it says why')
+  expect((await checkTexts({ 'a.yaml': silent })).text).toContain('has no effect, because its value is empty')
   const unknown = IGNORING.replace('host-namespace', 'host')
   expect((await checkTexts({ 'a.yaml': unknown })).text).toContain(
-    'a.yaml:3:37: warning: Deployment default/web: there is no lint "host"',
+    'a.yaml:3:37: warning: Deployment default/web: annotation "ignore.kubefold/host" has no effect, because there is no lint "host"',
   )
 })
 
@@ -325,6 +325,6 @@ test('a check that names manifests says which lints are looked for in them', asy
 
 test('there is a list of lints', async () => {
   const { text, code } = await checkTexts({}, '--list-lints')
-  expect(text).toMatch(/^ {2}\* latest-tag +images: a Container has an image that may be another one tomorrow$/m)
+  expect(text).toMatch(/^ {2}\* latest-tag +images: A container image has the tag "latest" or no tag\.$/m)
   expect(code).toBe(0)
 })

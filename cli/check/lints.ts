@@ -1,30 +1,36 @@
-/** Which lints are looked for, as flags say it, and the list of them all. */
+/** The flags `--lint` and `--list-lints`. */
 import { resolve } from 'node:path'
-import { type Choice, choiceProblem, isWanted, LINTS, sentenceOf } from '../../engine/check/lints/lints.ts'
+import { type Choice, choiceProblem, isEnabled, LINTS, parseSwitch } from '../../engine/check/lints/lints.ts'
 import type { Finding } from '../../engine/check/manifests/finding.ts'
-import type { CheckResult } from '../../engine/check/spec/result.ts'
 import { columns, type Given, UsageProblem } from '../command.ts'
 
-const SAID: Readonly<Record<string, boolean>> = { on: true, off: false }
-
-/** `all,latest-tag=off` */
-export function choiceOf(given: Given): Choice {
-  const said = (given.text('lint') ?? '').split(',').filter(Boolean)
-  return Object.fromEntries(
-    said.map((one) => {
-      const [name = '', value = 'on'] = one.split('=')
-      const problem = choiceProblem(name) ?? (Object.hasOwn(SAID, value) ? undefined : `"${value}" is not on or off`)
-      if (problem) throw new UsageProblem(`--lint: ${problem}; kubefold check --list-lints names them all`)
-      return [name, SAID[value]!]
-    }),
-  )
+function parseSetting(setting: string): readonly [string, boolean] {
+  const [name = '', value = 'on'] = setting.split('=').map((part) => part.trim())
+  const problem = choiceProblem(name)
+  if (problem) throw new UsageProblem(`--lint: ${problem}`)
+  const isOn = parseSwitch(value)
+  if (isOn === undefined) throw new UsageProblem(`--lint: "${name}" must be set to on or off, not "${value}"`)
+  return [name, isOn]
 }
 
-export const listOfLints = (): string =>
-  columns(LINTS.map((one) => [`${isWanted(one, []) ? '*' : ' '} ${one.name}`, `${one.group}: ${sentenceOf(one.lint)}`]))
+/** Parses `--lint all,latest-tag=off`. */
+export const choiceOf = (given: Given): Choice =>
+  Object.fromEntries((given.text('lint') ?? '').split(',').filter(Boolean).map(parseSetting))
 
-/** Without those in manifests for which a check says itself what is looked for. */
-export function withoutLinted(findings: readonly Finding[], checks: readonly CheckResult[]): readonly Finding[] {
-  const linted = new Set(checks.flatMap((one) => one.linted).map((file) => resolve(file)))
+export function listOfLints(): string {
+  const rows = LINTS.map((named) => {
+    const { description, formerName } = named.lint
+    const alias = formerName ? ` (alias: ${formerName})` : ''
+    return [`${isEnabled(named, []) ? '*' : ' '} ${named.name}`, `${named.group}: ${description}${alias}`] as const
+  })
+  return `${columns(rows)}\n\nLints marked * are on by default. Change that with --lint NAME or --lint NAME=off, where NAME is a lint, a group or "all".`
+}
+
+/** Drops the lint findings in files that a Check lints with its own settings. */
+export function withoutLinted(
+  findings: readonly Finding[],
+  checks: readonly { readonly linted: readonly string[] }[],
+): readonly Finding[] {
+  const linted = new Set(checks.flatMap((check) => check.linted).map((file) => resolve(file)))
   return findings.filter(({ lint, place }) => !lint || !linted.has(resolve(place.file)))
 }

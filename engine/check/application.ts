@@ -48,7 +48,7 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
     planning,
     options.environment.existing,
   )
-  const lints = findLints({ world: history.world, applied, ...{ isStatic: true } }, options.lints ?? [])
+  const lints = findLints({ world: history.world, applied, manifests, findings, isStatic: true }, options.lints ?? [])
   return {
     nodes: 0,
     readyAfter: undefined,
@@ -71,7 +71,7 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
   })
   const { world, applied, verdicts, unvalidated } = deployed
   onProgress?.('running lints')
-  const linted = findLints({ world, applied }, lints)
+  const linted = findLints({ ...deployed, manifests }, lints)
   const scenarios = names.length > 0 ? runScenarios(deployed, names, onProgress) : undefined
   return {
     nodes: world.machines.size,

@@ -1,5 +1,5 @@
 /** The rule that a finding belongs to, and its description. */
-import { LINTS, remedyOf, sentenceOf } from '../../../engine/check/lints/lints.ts'
+import { descriptionOf, helpOf, lintNamed } from '../../../engine/check/lints/lints.ts'
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 
 export interface Rule {
@@ -31,7 +31,7 @@ function summaryOf(id: string): string {
 }
 
 export function ruleOf(id: string): Rule {
-  const named = LINTS.find(({ name }) => name === id)
+  const named = lintNamed(id)
   if (!named) return { id, summary: summaryOf(id), help: REPRODUCE, tags: [] }
-  return { id, summary: sentenceOf(named.lint), help: remedyOf(named.lint), tags: [named.group] }
+  return { id, summary: descriptionOf(named.lint), help: helpOf(named.lint), tags: [named.group] }
 }

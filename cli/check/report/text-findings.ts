@@ -25,7 +25,7 @@ function headlineLines(finding: Finding, paint: Paint): Block {
   const [first = '', ...rest] = printableLines(message)
   const level = levelOf(finding)
   const title = paint('bold', `${object ? `${printable(object)}: ` : ''}${first}`)
-  const tag = lint ? paint('dim', ` [${lint}]`) : ''
+  const tag = lint ? paint('dim', ` [${finding.rule ?? lint}]`) : ''
   return [`${printable(placeText(place))}: ${paint(level, `${level}:`)} ${title}${tag}`, ...indented(rest)]
 }
 

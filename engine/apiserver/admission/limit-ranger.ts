@@ -64,7 +64,7 @@ function filled(container: Container, { requests, limits }: Defaults, kind: stri
 
 const ANNOTATION = 'kubernetes.io/limit-ranger'
 
-function withDefaults(pod: Pod, range: LimitRange): Pod {
+export function withDefaults(pod: Pod, range: LimitRange): Pod {
   const defaults = defaultsOf(range)
   const containers = (pod.spec?.containers ?? []).map((one) => filled(one, defaults, 'container'))
   const initContainers = (pod.spec?.initContainers ?? []).map((one) => filled(one, defaults, 'init container'))

@@ -1,205 +1,288 @@
-/** Whether it goes on when nodes are emptied, versions change and load comes and goes. */
-import { matchesSelector } from '../../api/selector.ts'
-import type { HorizontalPodAutoscaler, Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
-import type { World } from '../../cluster/world.ts'
+/** Lints about staying available through drains, rollouts, node failures and autoscaling. */
+import type { HorizontalPodAutoscaler, PodDisruptionBudget, PodSpec } from '../../api/types.generated.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { treeAt } from '../../std/tree.ts'
-import type { Around, Lints, Subjects } from './lint.ts'
-import { hasPodsIn, objectsOf, podsMadeBy, servicesOf, workloadsSelected } from './questions.ts'
-import { rolloutHindrance } from './try-out.ts'
+import { blockedPodCount, budgetSetting } from './budgets.ts'
+import { balancingServicesOf, selectsNothing, type Workload } from './inventory.ts'
+import type { Context, Lints, Result } from './lint.ts'
+import { podsOwnedBy } from './pods.ts'
+import { rolloutBlocker } from './rollouts.ts'
+import { storedObject } from './scene.ts'
+import { isWorkload } from './subjects.ts'
+import { formatSelector, joinNames, kindAndName, quote } from './wording.ts'
 
-type Workload = Subjects['Workload']
+const replicasText = (count: number): string => `${count} ${count === 1 ? 'replica' : 'replicas'}`
 
-const budgetsOf = (world: World, { metadata }: Pod): readonly PodDisruptionBudget[] =>
-  objectsOf<PodDisruptionBudget>(world, 'poddisruptionbudgets.policy', metadata.namespace).filter(({ spec }) =>
-    matchesSelector(spec.selector, metadata.labels),
-  )
-
-/** All are well, and still none may go. */
-function isBlocking({ status }: PodDisruptionBudget): boolean {
-  const { expectedPods = 0, currentHealthy = 0, disruptionsAllowed = 0 } = status ?? {}
-  return expectedPods > 0 && currentHealthy >= expectedPods && disruptionsAllowed === 0
+function blockedDrain(budget: PodDisruptionBudget, { inventory }: Context): Result {
+  const count = blockedPodCount(budget, inventory, 'initial')
+  if (count === undefined) return undefined
+  return {
+    message: `${budgetSetting(budget)} allows no eviction with ${replicasText(count)}, even when every Pod is healthy`,
+    value: budget.spec.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable',
+  }
 }
 
-const autoscalerOf = (world: World, { kind, metadata }: Workload): HorizontalPodAutoscaler | undefined =>
-  objectsOf<HorizontalPodAutoscaler>(world, 'horizontalpodautoscalers.autoscaling', metadata.namespace).find(
-    ({ spec }) => spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name,
-  )
+function blockedDrainAtMinimum(budget: PodDisruptionBudget, { inventory }: Context): Result {
+  const count = blockedPodCount(budget, inventory, 'minimum')
+  if (count === undefined || blockedPodCount(budget, inventory, 'initial') !== undefined) return undefined
+  return `${budgetSetting(budget)} allows no eviction once the HorizontalPodAutoscaler has scaled down to ${replicasText(count)}`
+}
 
-/** As few as an autoscaler may leave, when the budget wants all of them. */
-function isBlockingAtNight(budget: PodDisruptionBudget, around: Around): boolean {
-  const { metadata, spec } = budget
-  const scalers = workloadsSelected(around, metadata.namespace, spec.selector).flatMap(
-    (one) => autoscalerOf(around.world, one) ?? [],
-  )
+const HOSTNAME = 'kubernetes.io/hostname'
+
+/** The node that a Pod template names, if it names exactly one. */
+function pinnedNodeOf({ nodeName, nodeSelector, affinity }: PodSpec): string | undefined {
+  const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []
+  const required = terms.length === 1 ? (terms[0]?.matchExpressions ?? []) : []
+  const hosts = required.find(({ key, operator }) => key === HOSTNAME && operator === 'In')?.values
+  return nodeName ?? nodeSelector?.[HOSTNAME] ?? (hosts?.length === 1 ? hosts[0] : undefined)
+}
+
+const hasSeveralReplicas = ({ spec }: Workload): boolean => (spec.replicas ?? 1) > 1
+
+function onOneNode(workload: Workload, { inventory: { world, isStatic, hasInferredNodes } }: Context): Result {
+  const { replicas, template } = workload.spec
+  if (!hasSeveralReplicas(workload) || !template?.spec) return undefined
+  const pinned = pinnedNodeOf(template.spec)
+  if (pinned) return { message: `all ${replicas} replicas are pinned to node "${pinned}"`, value: pinned }
+  if (isStatic || hasInferredNodes) return undefined
+  const [first, ...others] = podsOwnedBy(world, workload).map(({ spec }) => spec.nodeName)
+  const isShared = first !== undefined && others.length > 0 && others.every((node) => node === first)
   return (
-    !isBlocking(budget) && scalers.some(({ spec: { minReplicas = 1 } }) => Number(spec.minAvailable) >= minReplicas)
+    isShared && sortedKeys(world.machines).length > 1 && `all ${replicas} replicas were scheduled to node "${first}"`
   )
 }
 
-/** Everything that runs of it is on this node, though there are others. */
-function onlyNodeOf(workload: Workload, { world }: Around): string | undefined {
-  const pods = podsMadeBy(world, workload)
-  const nodes = new Set(pods.map(({ spec }) => spec.nodeName))
-  return pods.length > 1 && nodes.size === 1 && sortedKeys(world.machines).length > 1 ? [...nodes][0] : undefined
+function sharedSelector(workload: Workload, { inventory }: Context): Result {
+  const { metadata, spec } = workload
+  const others = inventory
+    .selectPods(metadata.namespace, spec.selector)
+    .map((pod) => inventory.entryOf(pod).object)
+    .filter((other) => other.metadata.uid !== metadata.uid && isWorkload(other))
+  return (
+    others.length > 0 &&
+    `spec.selector (${formatSelector(spec.selector)}) also matches the Pods of ${joinNames(others.map(kindAndName))}`
+  )
 }
 
-const isSpread = ({ spec }: Workload): boolean =>
-  Boolean(spec.template?.spec?.affinity?.podAntiAffinity || spec.template?.spec?.topologySpreadConstraints)
+const SCALABLE: Readonly<Record<string, string>> = {
+  Deployment: 'deployments.apps',
+  ReplicaSet: 'replicasets.apps',
+  StatefulSet: 'statefulsets.apps',
+}
 
-const hasSeveral = ({ spec }: Workload): boolean => (spec.replicas ?? 1) > 1
+function missingScaleTarget({ metadata, spec }: HorizontalPodAutoscaler, { inventory }: Context): Result {
+  const { kind, name } = spec.scaleTargetRef
+  if (!Object.hasOwn(SCALABLE, kind) || inventory.isIncomplete(metadata.namespace)) return undefined
+  const target = storedObject(inventory.world, SCALABLE[kind]!, metadata.namespace, name)
+  return !target && `spec.scaleTargetRef names ${kind} "${name}", which is not in the manifests`
+}
+
+function utilizationWithoutRequests(workload: Workload, { inventory, pod }: Context): Result {
+  const autoscaler = inventory.autoscalerOf(workload)
+  return (autoscaler?.spec.metrics ?? []).flatMap(({ resource, containerResource }) => {
+    const metric = resource ?? containerResource
+    if (!pod || metric?.target.averageUtilization === undefined || pod.spec.resources?.requests?.[metric.name])
+      return []
+    return pod.spec.containers
+      .filter(({ name }) => !containerResource || containerResource.container === name)
+      .filter(({ resources }) => resources?.requests?.[metric.name] === undefined)
+      .map(({ name }) => ({
+        message: `container "${name}" has no ${metric.name} request, but ${kindAndName(autoscaler!)} scales on ${metric.name} utilization`,
+        value: name,
+      }))
+  })
+}
 
 export const AVAILABILITY: Lints = {
   'blocked-drain': {
-    of: 'PodDisruptionBudget',
-    says: 'lets no Pod go, though all are well',
-    because: 'a node on which one of them runs can never be drained',
-    instead: 'let one be missing (maxUnavailable: 1), or run one more',
-    at: 'spec',
-    finds: (budget) =>
-      isBlocking(budget) && `${budget.status!.desiredHealthy} of ${budget.status!.expectedPods} must stay`,
+    subject: 'PodDisruptionBudget',
+    description: 'A PodDisruptionBudget allows no eviction even when all its Pods are healthy.',
+    why: 'Draining a node that runs one of these Pods never finishes, which blocks node upgrades and scale-down.',
+    fix: 'Set maxUnavailable: 1, or run more replicas than minAvailable requires.',
+    field: 'spec',
+    check: blockedDrain,
   },
-  'blocked-drain-at-night': {
-    of: 'PodDisruptionBudget',
-    says: 'lets no Pod go once the autoscaler has left as few as it may',
-    because: 'then a node on which one of them runs cannot be drained',
-    instead: 'say how many may be missing (maxUnavailable)',
-    at: 'spec.minAvailable',
-    finds: isBlockingAtNight,
+  'blocked-drain-at-min-replicas': {
+    formerName: 'blocked-drain-at-night',
+    subject: 'PodDisruptionBudget',
+    description: "A PodDisruptionBudget allows no eviction at the HorizontalPodAutoscaler's minReplicas.",
+    why: 'While load is low, draining a node that runs one of these Pods never finishes.',
+    fix: 'Use maxUnavailable instead of minAvailable, or raise minReplicas.',
+    field: 'spec.minAvailable',
+    check: blockedDrainAtMinimum,
   },
-  'idle-budget': {
-    of: 'PodDisruptionBudget',
-    says: 'protects nobody',
-    because: 'no Pod has the labels that it selects',
-    instead: "select labels of the Pods' template",
-    at: 'spec.selector',
-    finds: ({ status, metadata }, around) => !status?.expectedPods && hasPodsIn(around, metadata.namespace),
+  'budget-selects-no-pods': {
+    formerName: 'idle-budget',
+    subject: 'PodDisruptionBudget',
+    description: 'The selector of a PodDisruptionBudget matches no Pod.',
+    why: 'The budget protects nothing, so a drain can evict all replicas at once.',
+    fix: "Use labels of the workload's Pod template in spec.selector.",
+    field: 'spec.selector',
+    check: ({ metadata, spec: { selector } }, { inventory }) =>
+      selector
+        ? selectsNothing(inventory, metadata.namespace, selector) &&
+          `spec.selector (${formatSelector(selector)}) matches no Pod in namespace "${metadata.namespace}"`
+        : 'spec.selector is not set, so it matches no Pod',
   },
   'several-budgets': {
-    of: 'Pod',
-    says: 'is protected by more than one budget',
-    because: 'the API server then evicts it for nobody, and no drain ends',
-    instead: 'leave one of them',
-    at: 'metadata.labels',
-    finds: (pod, { world }) =>
-      budgetsOf(world, pod).length > 1 &&
-      budgetsOf(world, pod)
-        .map(({ metadata }) => metadata.name)
-        .join(', '),
+    subject: 'Pod',
+    description: 'More than one PodDisruptionBudget selects a Pod.',
+    why: 'The Eviction API refuses to evict such a Pod, so draining its node never finishes.',
+    fix: 'Remove one of the budgets, or make their selectors disjoint.',
+    field: 'metadata.labels',
+    check: (pod, { inventory }) => {
+      const names = inventory.budgetsOf(pod).map(({ metadata }) => quote(metadata.name))
+      return names.length > 1 && `the Pod is selected by ${names.length} PodDisruptionBudgets: ${joinNames(names)}`
+    },
   },
-  'sick-pods-stay': {
-    of: 'PodDisruptionBudget',
-    says: 'keeps Pods that do not work, too',
-    because: 'a Pod that never gets ready keeps its node from being drained',
-    instead: 'set unhealthyPodEvictionPolicy: AlwaysAllow',
-    at: 'spec',
+  'unhealthy-pod-eviction-policy': {
+    formerName: 'sick-pods-stay',
+    subject: 'PodDisruptionBudget',
+    description: 'A PodDisruptionBudget can block the eviction of Pods that are not ready.',
+    why: 'A Pod in CrashLoopBackOff can then block the drain of its node.',
+    fix: 'Set spec.unhealthyPodEvictionPolicy: AlwaysAllow.',
+    field: 'spec',
     isOptional: true,
-    finds: ({ spec }) => spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow',
+    check: ({ spec }) =>
+      spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow' &&
+      'spec.unhealthyPodEvictionPolicy is not AlwaysAllow, so unready Pods cannot be evicted while the budget is not met',
   },
   'no-budget': {
-    of: 'Workload',
-    says: 'may lose all its Pods at once to somebody who drains nodes',
-    because: 'nothing says how many are needed',
-    instead: 'add a PodDisruptionBudget with maxUnavailable: 1',
-    at: 'spec.replicas',
+    subject: 'Workload',
+    description: 'A workload with several replicas has no PodDisruptionBudget.',
+    why: 'Node drains can evict all replicas at the same time.',
+    fix: 'Add a PodDisruptionBudget with maxUnavailable: 1.',
+    field: 'spec.replicas',
     isOptional: true,
-    finds: (workload, { world }) =>
-      hasSeveral(workload) &&
-      podsMadeBy(world, workload)
-        .slice(0, 1)
-        .some((pod) => budgetsOf(world, pod).length === 0),
+    check: (workload, { inventory, pod }) =>
+      hasSeveralReplicas(workload) &&
+      pod &&
+      inventory.budgetsOf(pod).length === 0 &&
+      `no PodDisruptionBudget covers its ${workload.spec.replicas} replicas`,
   },
   'single-replica': {
-    of: 'Workload',
-    says: 'has one Pod',
-    because: 'whenever that moves to another node, nobody answers',
-    instead: 'run two',
-    at: 'spec.replicas',
+    subject: 'Workload',
+    description: 'A workload has one replica.',
+    why: 'It is unavailable whenever that Pod is evicted or its node fails.',
+    fix: 'Set spec.replicas to 2 or more.',
+    field: 'spec.replicas',
     isOptional: true,
-    finds: (workload, { world }) => workload.spec.replicas === 1 && !autoscalerOf(world, workload),
+    check: (workload, { inventory }) =>
+      workload.spec.replicas === 1 && !inventory.autoscalerOf(workload) && 'it runs only one replica',
   },
   'replicas-and-autoscaler': {
-    of: 'Workload',
-    says: 'has a number of replicas, and an autoscaler that wants another',
-    because: 'whoever applies it again undoes what the autoscaler did, in the middle of the day',
-    instead: 'leave replicas out',
-    at: 'spec.replicas',
-    finds: (workload, { world, written }) =>
-      treeAt(written, 'spec', 'replicas') !== undefined && autoscalerOf(world, workload) !== undefined,
+    subject: 'Workload',
+    description: 'A workload sets spec.replicas although a HorizontalPodAutoscaler manages it.',
+    why: 'Every apply resets the replica count, which can remove Pods under load.',
+    fix: 'Remove spec.replicas from the manifest.',
+    field: 'spec.replicas',
+    check: (workload, { inventory, source }) => {
+      const [replicas, autoscaler] = [treeAt(source, 'spec', 'replicas'), inventory.autoscalerOf(workload)]
+      return (
+        typeof replicas === 'number' &&
+        autoscaler &&
+        `spec.replicas is set to ${replicas}, but ${kindAndName(autoscaler)} manages the replica count`
+      )
+    },
   },
-  'idle-autoscaler': {
-    of: 'HorizontalPodAutoscaler',
-    says: 'has nothing to decide',
-    because: 'the least that it may keep is the most',
-    instead: 'raise maxReplicas, or leave the autoscaler out',
-    at: 'spec.maxReplicas',
-    finds: ({ spec }) => (spec.minReplicas ?? 1) >= spec.maxReplicas,
+  'fixed-size-autoscaler': {
+    formerName: 'idle-autoscaler',
+    subject: 'HorizontalPodAutoscaler',
+    description: 'A HorizontalPodAutoscaler has equal minReplicas and maxReplicas.',
+    why: 'It can never scale the workload.',
+    fix: 'Raise spec.maxReplicas, or remove the autoscaler and set spec.replicas in the workload.',
+    field: 'spec.maxReplicas',
+    check: ({ spec }) =>
+      (spec.minReplicas ?? 1) >= spec.maxReplicas && `minReplicas and maxReplicas are both ${spec.maxReplicas}`,
   },
-  'single-replica-at-night': {
-    of: 'HorizontalPodAutoscaler',
-    says: 'may leave a single Pod',
-    because: 'whenever that moves to another node, nobody answers',
-    instead: 'set minReplicas: 2',
-    at: 'spec.minReplicas',
+  'single-min-replica': {
+    formerName: 'single-replica-at-night',
+    subject: 'HorizontalPodAutoscaler',
+    description: 'A HorizontalPodAutoscaler can scale down to one replica.',
+    why: 'While load is low, the workload is unavailable whenever that Pod is evicted or its node fails.',
+    fix: 'Set spec.minReplicas to 2 or more.',
+    field: 'spec.minReplicas',
     isOptional: true,
-    finds: ({ spec }) => (spec.minReplicas ?? 1) < 2,
+    check: ({ spec: { minReplicas = 1, scaleTargetRef: target } }) =>
+      minReplicas < 2 &&
+      `spec.minReplicas lets ${target.kind} "${target.name}" scale down to ${replicasText(minReplicas)}`,
+  },
+  'missing-scale-target': {
+    subject: 'HorizontalPodAutoscaler',
+    description: 'The target of a HorizontalPodAutoscaler does not exist.',
+    why: 'The autoscaler reports FailedGetScale and scales nothing.',
+    fix: 'Name a workload of the same namespace in spec.scaleTargetRef.',
+    field: 'spec.scaleTargetRef.name',
+    onlyIn: 'static',
+    check: missingScaleTarget,
+  },
+  'utilization-without-requests': {
+    subject: 'Workload',
+    description: 'A HorizontalPodAutoscaler scales on the utilization of a resource that a container does not request.',
+    why: 'Utilization is a percentage of the request, so the autoscaler cannot compute this metric.',
+    fix: 'Set the request in every container, or use a target of type AverageValue.',
+    field: 'spec.template.spec.containers',
+    onlyIn: 'static',
+    check: utilizationWithoutRequests,
   },
   'stuck-rollout': {
-    of: 'Deployment',
-    says: 'runs, but a new version of it would never get ready',
-    because: 'it was tried in a copy of this cluster',
-    instead: 'let one Pod be missing while the new ones come (strategy.rollingUpdate.maxUnavailable), or make room',
-    at: 'spec.strategy',
-    finds: (deployment, { world }) => rolloutHindrance(world, deployment),
+    subject: 'Deployment',
+    description: 'A Deployment is available, but its next rolling update cannot finish.',
+    why: 'The old Pods are only removed once a new Pod is ready, and the new Pod cannot start while they run.',
+    fix: 'Set spec.strategy.rollingUpdate.maxUnavailable to 1 or more, or make room for one extra Pod.',
+    field: 'spec.strategy',
+    onlyIn: 'simulation',
+    check: (deployment, { inventory }) => rolloutBlocker(inventory, deployment),
   },
-  'pause-in-rollout': {
-    of: 'Deployment',
-    says: 'ends all its Pods before the new ones start',
-    because: 'in the meantime its Service leads nowhere',
-    instead: 'leave the strategy out, if two versions can run side by side',
-    at: 'spec.strategy',
+  'recreate-strategy': {
+    formerName: 'pause-in-rollout',
+    subject: 'Deployment',
+    description: 'A Deployment behind a Service uses the Recreate strategy.',
+    why: 'All old Pods are terminated before the new ones start, so every rollout causes an outage.',
+    fix: 'Use the RollingUpdate strategy if two versions can run at the same time.',
+    field: 'spec.strategy',
     isOptional: true,
-    finds: (deployment, { world }) =>
-      deployment.spec.strategy?.type === 'Recreate' &&
-      podsMadeBy(world, deployment)
-        .slice(0, 1)
-        .some((pod) => servicesOf(world, pod).length > 0),
+    check: ({ spec }, { inventory, pod }) => {
+      const [service] = spec.strategy?.type === 'Recreate' && pod ? balancingServicesOf(inventory, pod) : []
+      return service && `strategy Recreate leaves Service "${service.metadata.name}" without endpoints during a rollout`
+    },
   },
   'one-node': {
-    of: 'Workload',
-    says: 'runs on one node only',
-    because: 'when that fails, all of it is gone',
-    instead: 'spread it (topologySpreadConstraints), and let it run elsewhere',
-    at: 'spec.template.spec',
-    finds: (workload, around) => onlyNodeOf(workload, around),
+    subject: 'Workload',
+    description: 'All replicas of a workload run on the same node.',
+    why: 'If that node fails or is drained, all replicas are lost at once.',
+    fix: 'Allow more than one node, and add topologySpreadConstraints for kubernetes.io/hostname.',
+    field: 'spec.template.spec',
+    check: onOneNode,
   },
   'no-spreading': {
-    of: 'Workload',
-    says: 'leaves it to the scheduler whether its Pods run side by side',
-    because: 'on a full cluster they may end up on one node',
-    instead: 'set topologySpreadConstraints',
-    at: 'spec.template.spec',
+    subject: 'Workload',
+    description: 'A workload with several replicas has no topology spread constraints or Pod anti-affinity.',
+    why: 'The scheduler only prefers to spread replicas, and may put them all on one node when the cluster is full.',
+    fix: 'Add topologySpreadConstraints for kubernetes.io/hostname or topology.kubernetes.io/zone.',
+    field: 'spec.template.spec',
     isOptional: true,
-    finds: (workload) => hasSeveral(workload) && !isSpread(workload),
+    check: (workload, { pod }) =>
+      hasSeveralReplicas(workload) &&
+      !(pod?.spec.affinity?.podAntiAffinity || pod?.spec.topologySpreadConstraints) &&
+      `its ${workload.spec.replicas} replicas have neither topologySpreadConstraints nor podAntiAffinity`,
   },
   'shared-selector': {
-    of: 'Workload',
-    says: "selects another one's Pods, too",
-    because: 'autoscalers, budgets and kubectl logs take them for its own',
-    instead: 'give each a label of its own, and select that',
-    at: 'spec.selector',
-    finds: ({ metadata, spec }, around) =>
-      workloadsSelected(around, metadata.namespace, spec.selector)
-        .filter((other) => other.metadata.uid !== metadata.uid)
-        .map((other) => `${other.kind} ${other.metadata.name}`),
+    subject: 'Workload',
+    description: "The selector of a workload also matches another workload's Pods.",
+    why: 'Autoscalers and commands such as kubectl logs use this selector, so they mix up the Pods of the workloads.',
+    fix: 'Give each workload a distinct label and add it to spec.selector. The field is immutable, so recreate the workload.',
+    field: 'spec.selector',
+    check: sharedSelector,
   },
   'no-priority': {
-    of: 'Pod',
-    says: 'has no priority',
-    because: 'when room gets scarce, nobody knows who may wait',
-    instead: 'set priorityClassName',
-    at: 'spec',
+    subject: 'Pod',
+    description: 'A Pod has no PriorityClass.',
+    why: 'When the cluster is full, the scheduler cannot preempt less important Pods to make room for it.',
+    fix: 'Set priorityClassName.',
+    field: 'spec',
     isOptional: true,
-    finds: ({ spec }) => !spec.priorityClassName,
+    check: ({ spec }) => !spec.priorityClassName && 'the Pod does not set priorityClassName',
   },
 }

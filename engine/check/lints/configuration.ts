@@ -1,109 +1,130 @@
-/** What programs are told, and what belongs together. */
-import { keyFor } from '../../api/object.ts'
+/** Lints about credentials in plain text, and about objects that must fit together. */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service, ValidatingWebhook } from '../../api/types.generated.ts'
-import type { World } from '../../cluster/world.ts'
-import { getObject } from '../../etcd/store.ts'
-import type { Around, Lints } from './lint.ts'
-import { podsSelected } from './questions.ts'
+import { type Inventory, knowsAllPods, selectorOfService } from './inventory.ts'
+import type { Context, Lints } from './lint.ts'
+import { storedObject } from './scene.ts'
 
-const SECRET_NAME =
+const CREDENTIAL_NAME =
   /(?:^|[_.-])(?:password|passwd|secret|token|credentials?|(?:access|account|api|auth|encryption|private|secret|signing)[_.-]?key)$/i
+
+/** Settings about a credential: `ALLOW_EMPTY_PASSWORD`, `TLS_SECRET`. */
+const SETTING_NAME = /^(?:allow|use|enable|disable|require|skip)[_.-]|(?:tls|cert|pull|existing)[_.-]?secret$/i
 
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/
 
-/** Not where to find it, nor whether there is one. */
-const SECRET_VALUE = /^(?!\/|true$|false$|yes$|no$|[01]$|\$\(|\{\{)\S+$/i
+/** Paths, URLs, switches, and placeholders or references that something else resolves. */
+const NOT_A_CREDENTIAL =
+  /^(?:\.{0,2}\/|\w+:\/\/|vault:|\$[({A-Z]|\{\{|<.*>$|(?:true|false|yes|no|on|off|none|null|[01])$)|\s/i
 
-const isSecret = ([name, value = '']: readonly [string, string | undefined]): boolean =>
-  (SECRET_NAME.test(name) && SECRET_VALUE.test(value)) || PRIVATE_KEY.test(value)
+function isCredential(name: string, value: string | undefined, { inventory, object }: Context): boolean {
+  if (!value) return false
+  if (PRIVATE_KEY.test(value)) return true
+  if (!CREDENTIAL_NAME.test(name) || SETTING_NAME.test(name) || NOT_A_CREDENTIAL.test(value)) return false
+  const namesSecret =
+    /secret$/i.test(name) && storedObject(inventory.world, 'secrets', object.metadata.namespace, value)
+  return !namesSecret
+}
 
-/** Whether the API server asks this webhook before it makes such a Pod. */
-function isAskedAbout(
-  { rules = [], namespaceSelector, objectSelector }: ValidatingWebhook,
-  pod: Pod,
-  world: World,
-): boolean {
-  const namespace = getObject(world.server.store, 'namespaces', pod.metadata.namespace ?? '')
-  const isMeant = rules.some(
-    ({ operations = [], apiGroups = [], resources = [] }) =>
+function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: Inventory): boolean {
+  const { rules = [], namespaceSelector = {}, objectSelector = {} } = webhook
+  const namespace = storedObject(world, 'namespaces', undefined, pod.metadata.namespace ?? '')
+  const matchesPods = rules.some(
+    ({ operations = [], apiGroups = [], resources = [], scope }) =>
+      scope !== 'Cluster' &&
       operations.some((one) => one === '*' || one === 'CREATE') &&
       apiGroups.some((one) => one === '*' || one === '') &&
       resources.some((one) => one === '*' || one === '*/*' || one === 'pods'),
   )
   return (
-    isMeant &&
-    matchesSelector(namespaceSelector ?? {}, namespace?.metadata.labels) &&
-    matchesSelector(objectSelector ?? {}, pod.metadata.labels)
+    matchesPods &&
+    matchesSelector(namespaceSelector, namespace?.metadata.labels) &&
+    matchesSelector(objectSelector, pod.metadata.labels)
   )
 }
 
-/** When its Pods are gone, they cannot come back before they have been asked. */
-function isLockedOut(webhook: ValidatingWebhook, around: Around): boolean {
+/** Match conditions are not evaluated here, so they are taken to exempt the webhook's Pods. */
+function blocksOwnPods(webhook: ValidatingWebhook, inventory: Inventory): boolean {
+  if (webhook.failurePolicy === 'Ignore' || webhook.matchConditions?.length) return false
   const { name = '', namespace = '' } = webhook.clientConfig.service ?? {}
-  const service = getObject(around.world.server.store, 'services', keyFor(namespace, name)) as Service | undefined
-  const pods = service?.spec.selector ? podsSelected(around, namespace, { matchLabels: service.spec.selector }) : []
-  return webhook.failurePolicy !== 'Ignore' && pods.some((pod) => isAskedAbout(webhook, pod, around.world))
+  const service = storedObject<Service>(inventory.world, 'services', namespace, name)
+  const pods = service ? inventory.selectPods(namespace, selectorOfService(service)) : []
+  return pods.some((pod) => interceptsCreation(webhook, pod, inventory))
 }
 
 export const CONFIGURATION: Lints = {
-  'written-password': {
-    of: 'Container',
-    says: 'has a password that everybody can read who reads the manifest',
-    because: 'so can whoever may look at Pods',
-    instead: 'put it into a Secret, and name that (valueFrom.secretKeyRef)',
-    at: 'env',
-    finds: ({ env = [] }) => env.filter(({ name, value }) => isSecret([name, value])).map(({ name }) => name),
+  'password-in-env': {
+    formerName: 'written-password',
+    subject: 'Container',
+    description: 'An environment variable has a credential as its literal value.',
+    why: 'Anyone who can read the manifest or the Pod can read the credential.',
+    fix: 'Move the value to a Secret and reference it with valueFrom.secretKeyRef.',
+    field: 'env',
+    check: ({ name: container, env = [] }, context) =>
+      env
+        .filter(({ name, value }) => isCredential(name, value, context))
+        .map(({ name }) => ({
+          message: `container "${container}" sets the credential ${name} in plain text`,
+          value: name,
+        })),
   },
   'password-in-configmap': {
-    of: 'ConfigMap',
-    says: 'has a password in it',
-    because: 'ConfigMaps are read by many who may not read Secrets',
-    instead: 'put it into a Secret',
-    at: 'data',
-    finds: ({ data = {} }) =>
+    subject: 'ConfigMap',
+    description: 'A ConfigMap contains a credential.',
+    why: 'Roles such as "view" can read ConfigMaps but not Secrets, and ConfigMaps are rarely encrypted at rest.',
+    fix: 'Move the value to a Secret.',
+    field: 'data',
+    check: ({ data = {} }, context) =>
       Object.entries(data)
-        .filter(isSecret)
-        .map(([name]) => name),
+        .filter(([key, value]) => isCredential(key, value, context))
+        .map(([key]) => ({ message: `key "${key}" holds a credential in plain text`, value: key })),
   },
   'secret-in-environment': {
-    of: 'Container',
-    says: 'gets a Secret as a variable',
-    because: 'programs hand their variables on, and print them when they fail',
-    instead: 'mount it as a file',
-    at: 'env',
+    subject: 'Container',
+    description: 'A container reads a Secret through environment variables.',
+    why: 'Environment variables are inherited by child processes and often end up in logs and crash reports.',
+    fix: 'Mount the Secret as a volume.',
+    field: 'env',
     isOptional: true,
-    finds: ({ env = [], envFrom = [] }) => [
-      ...env.filter(({ valueFrom }) => valueFrom?.secretKeyRef).map(({ name }) => name),
-      ...envFrom.flatMap(({ secretRef }) => secretRef?.name ?? []),
-    ],
+    check: ({ name, env = [], envFrom = [] }) =>
+      [...env.map(({ valueFrom }) => valueFrom?.secretKeyRef), ...envFrom.map(({ secretRef }) => secretRef)]
+        .flatMap((reference) => reference?.name ?? [])
+        .map((value) => ({ message: `container "${name}" reads Secret "${value}" into its environment`, value })),
   },
   'missing-service': {
-    of: 'StatefulSet',
-    says: 'names a Service that there is not',
-    because: 'its Pods have no names by which to find each other',
-    instead: 'add a Service of this name with clusterIP: None',
-    at: 'spec.serviceName',
-    finds: ({ metadata, spec }, { world }) =>
-      spec.serviceName !== undefined &&
-      !getObject(world.server.store, 'services', keyFor(metadata.namespace, spec.serviceName)) &&
-      spec.serviceName,
+    subject: 'StatefulSet',
+    description: 'The governing Service of a StatefulSet does not exist.',
+    why: 'Its Pods get no stable DNS names, so they cannot address each other.',
+    fix: 'Add a headless Service (clusterIP: None) with this name, or correct spec.serviceName.',
+    field: 'spec.serviceName',
+    check: ({ metadata: { namespace }, spec: { serviceName } }, { inventory }) =>
+      serviceName &&
+      !storedObject(inventory.world, 'services', namespace, serviceName) &&
+      knowsAllPods(inventory, namespace) &&
+      `spec.serviceName names Service "${serviceName}", which is not in the manifests`,
   },
-  'locked-out-webhook': {
-    of: 'WebhookConfiguration',
-    says: 'has to be asked before its own Pods are made',
-    because: 'once they are gone they never come back, and neither does anybody else',
-    instead: 'leave its namespace out (namespaceSelector), or set failurePolicy: Ignore',
-    at: 'webhooks',
-    finds: ({ webhooks = [] }, around) => webhooks.filter((one) => isLockedOut(one, around)).map(({ name }) => name),
+  'webhook-deadlock': {
+    formerName: 'locked-out-webhook',
+    subject: 'WebhookConfiguration',
+    description: 'An admission webhook that fails closed intercepts the creation of its own Pods.',
+    why: 'Once all its Pods are gone, neither they nor any other matching Pod can be created.',
+    fix: "Exclude the webhook's namespace with a namespaceSelector, or set failurePolicy: Ignore.",
+    field: 'webhooks',
+    check: ({ webhooks = [] }, { inventory }) =>
+      webhooks
+        .filter((webhook) => blocksOwnPods(webhook, inventory))
+        .map(({ name }) => ({
+          message: `webhook "${name}" has failurePolicy Fail and intercepts the creation of its own Pods`,
+          value: name,
+        })),
   },
   'default-namespace': {
-    of: 'Pod',
-    says: 'lives in the namespace default',
-    because: 'there it shares its rights and quotas with whatever names none',
-    instead: 'give it a namespace',
-    at: 'metadata',
+    subject: 'Pod',
+    description: 'A Pod runs in the "default" namespace.',
+    why: 'It shares RBAC rules, quotas and policies with everything else that names no namespace.',
+    fix: 'Set metadata.namespace.',
+    field: 'metadata',
     isOptional: true,
-    finds: ({ metadata }) => metadata.namespace === 'default',
+    check: ({ metadata }) => metadata.namespace === 'default' && 'the Pod runs in the "default" namespace',
   },
 }

@@ -1,65 +1,71 @@
-/** Has every lint look at everything that it is for, and makes findings of what it finds; unless the object says why it is as it is. */
-
-import type { Pod } from '../../api/types.generated.ts'
-import { titleOf } from '../manifests/apply.ts'
+/** Runs the enabled lints on every subject, and turns their results into findings. */
+import { grouped } from '../../std/grouped.ts'
 import type { Finding } from '../manifests/finding.ts'
-import type { Around, Found, Scene } from './lint.ts'
-import { type Choice, isLint, isWanted, LINTS, type Named, remedyOf } from './lints.ts'
-import { type Subject, subjectsOf } from './subjects.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { annotationFindings, isIgnored } from './ignore.ts'
+import { takeInventory } from './inventory.ts'
+import type { Context, Problem, Result } from './lint.ts'
+import { type Choice, isEnabled, LINTS, type NamedLint } from './lints.ts'
+import type { Scene } from './scene.ts'
+import { type Entry, type Subject, subjectsOf } from './subjects.ts'
 
-/** `ignore.kubefold/privileged-container: it sets up the network of its node` */
-const IGNORE = 'ignore.kubefold/'
+function problemsOf(result: Result): readonly Problem[] {
+  if (!result) return []
+  if (typeof result === 'string') return [{ message: result }]
+  if ('message' in result) return [result]
+  return [...new Map(result.map((problem) => [problem.message, problem])).values()]
+}
 
-const isIgnored = ({ object }: Subject, name: string): boolean =>
-  (object.metadata.annotations?.[IGNORE + name] ?? '').trim() !== ''
-
-const detailsOf = (found: Found): readonly string[] =>
-  typeof found === 'string' ? [found].filter(Boolean) : typeof found === 'object' ? found : found ? [''] : []
-
-function findingOf({ name, lint }: Named, { of, what, applied, path }: Subject, detail: string): Finding {
-  const who = of === 'Container' ? `container ${(what as { readonly name: string }).name} ` : ''
+function warningOf({ name, lint }: NamedLint, { applied }: Entry, subject: Subject, problem: Problem): Finding {
   return {
     severity: 'warning',
-    lint: name,
-    place: applied.manifest.placeOf([...path, ...lint.at.split('.')], /^[^\s,;]*/.exec(detail)![0]),
+    lint: lint.formerName ?? name,
+    ...(lint.formerName && { rule: name }),
+    place: applied.manifest.placeOf([...subject.path, ...lint.field.split('.')], problem.value),
     object: titleOf(applied.manifest),
-    message: `${who}${lint.says}${detail && `: ${detail}`}`,
-    because: [remedyOf(lint)],
+    message: problem.message,
+    because: [...(problem.details ?? []), lint.why],
+    fix: problem.fix ?? lint.fix,
   }
 }
 
-function look(named: Named, subject: Subject, around: Omit<Around, 'object' | 'written'>): readonly Finding[] {
-  const { lint, name } = named
-  const { of, what, object, applied } = subject
-  if (lint.of !== of || isIgnored(subject, name)) return []
-  const finds = lint.finds as (subject: Subject['what'], around: Around) => Found
-  return detailsOf(finds(what, { ...around, object, written: applied.manifest.object })).map((detail) =>
-    findingOf(named, subject, detail),
-  )
+const crashNote = ({ name }: NamedLint, { applied }: Entry, error: unknown): Finding => ({
+  severity: 'note',
+  rule: 'lint-failed',
+  place: applied.manifest.place,
+  object: titleOf(applied.manifest),
+  message: `the lint "${name}" failed with an internal error, so its results may be incomplete`,
+  because: [error instanceof Error ? error.message : String(error)],
+  fix: `This is a bug in kubefold. Please report it with this manifest. To skip the lint, pass --lint ${name}=off.`,
+})
+
+/** A lint that throws is reported once, and still runs on the other subjects. */
+export function runLints(scene: Scene, lints: readonly NamedLint[]): readonly Finding[] {
+  const inventory = takeInventory(scene)
+  const bySubject = grouped(lints, ({ lint }) => lint.subject)
+  const crashes = new Map<string, Finding>()
+  const run = (named: NamedLint, entry: Entry, subject: Subject, context: Context): readonly Finding[] => {
+    if (isIgnored(entry.object, named)) return []
+    try {
+      const check = named.lint.check as (subject: unknown, context: Context) => Result
+      return problemsOf(check(subject.value, context)).map((problem) => warningOf(named, entry, subject, problem))
+    } catch (error) {
+      if (!crashes.has(named.name)) crashes.set(named.name, crashNote(named, entry, error))
+      return []
+    }
+  }
+  const warnings = inventory.entries.flatMap((entry) => {
+    const context = { inventory, object: entry.object, source: entry.applied.manifest.object, pod: entry.pod }
+    return subjectsOf(entry).flatMap((subject) =>
+      (bySubject.get(subject.kind) ?? []).flatMap((named) => run(named, entry, subject, context)),
+    )
+  })
+  return [...warnings, ...crashes.values()]
 }
 
-/** Whoever ignores a lint says why, and which. */
-const annotationProblem = (name: string, reason: string): string | undefined =>
-  !isLint(name)
-    ? `there is no lint "${name}" to ignore`
-    : reason.trim()
-      ? undefined
-      : 'this ignores nothing until it says why'
-
-const idleAnnotations = ({ applied }: Scene): readonly Finding[] =>
-  applied.flatMap(({ manifest, object }) =>
-    Object.entries(object.metadata.annotations ?? {}).flatMap(([key, reason]): readonly Finding[] => {
-      const message = key.startsWith(IGNORE) ? annotationProblem(key.slice(IGNORE.length), reason) : undefined
-      const place = manifest.placeOf(['metadata', 'annotations', key])
-      return message ? [{ severity: 'warning', place, object: titleOf(manifest), message }] : []
-    }),
-  )
-
-/** What those lints have to say that are wanted. */
+/** Earlier choices take precedence. */
 export function findLints(scene: Scene, choices: readonly Choice[]): readonly Finding[] {
-  const wanted = LINTS.filter((named) => isWanted(named, choices))
-  const subjects = subjectsOf(scene)
-  const around = { ...scene, pods: subjects.filter(({ of }) => of === 'Pod').map(({ what }) => what as Pod) }
-  const found = subjects.flatMap((subject) => wanted.flatMap((named) => look(named, subject, around)))
-  return [...found, ...idleAnnotations(scene)]
+  const mode = scene.isStatic ? 'static' : 'simulation'
+  const lints = LINTS.filter((named) => (named.lint.onlyIn ?? mode) === mode && isEnabled(named, choices))
+  return [...runLints(scene, lints), ...scene.applied.flatMap(annotationFindings)]
 }

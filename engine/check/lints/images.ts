@@ -1,33 +1,44 @@
-/** What containers are made of. */
-import type { Lints } from './lint.ts'
+/** Lints about image references and pull policies. */
+import type { Container } from '../../api/types.generated.ts'
+import type { Lints, Result } from './lint.ts'
 
-const isLoose = (image: string): boolean => !image.includes('@') && !/:(?!latest$)[^/]+$/.test(image)
+function mutableTag({ name, image }: Container): Result {
+  if (!image || image.includes('@') || image.includes('${')) return undefined
+  if (image.endsWith(':latest'))
+    return `container "${name}" uses the mutable tag "latest" of image "${image.slice(0, -7)}"`
+  return (
+    !/:[^/]+$/.test(image) && `container "${name}" uses the mutable tag "latest", because image "${image}" has no tag`
+  )
+}
 
 export const IMAGES: Lints = {
   'latest-tag': {
-    of: 'Container',
-    says: 'has an image that may be another one tomorrow',
-    because: 'a node that pulls it later runs something else, and there is no way back',
-    instead: 'name a version',
-    at: 'image',
-    finds: ({ image = '' }) => isLoose(image) && image,
+    subject: 'Container',
+    description: 'A container image has the tag "latest" or no tag.',
+    why: 'Pods that start later may run a different version, and a rollback does not restore the old one.',
+    fix: 'Pin a version or a digest.',
+    field: 'image',
+    check: mutableTag,
   },
   'no-digest': {
-    of: 'Container',
-    says: 'has an image whose version somebody can replace',
-    because: 'only a digest always means the same',
-    instead: 'name its digest as well: image:version@sha256:…',
-    at: 'image',
+    subject: 'Container',
+    description: 'A container image is not pinned to a digest.',
+    why: 'Anyone who can push to the repository can point a tag at different content.',
+    fix: 'Append the digest: image:version@sha256:<digest>.',
+    field: 'image',
     isOptional: true,
-    finds: ({ image = '' }) => !image.includes('@') && image,
+    check: ({ name, image }) =>
+      image && !image.includes('@') && `container "${name}" uses image "${image}" without a digest`,
   },
-  'image-from-node': {
-    of: 'Container',
-    says: 'takes the image that its node happens to have',
-    because: 'whoever runs there may use a private image without a password for it',
-    instead: 'set imagePullPolicy: Always',
-    at: 'imagePullPolicy',
+  'pull-policy-not-always': {
+    formerName: 'image-from-node',
+    subject: 'Container',
+    description: 'A container has an imagePullPolicy other than Always.',
+    why: 'The kubelet uses the image that is cached on the node, even if the tag has changed in the registry.',
+    fix: 'Set imagePullPolicy: Always.',
+    field: 'imagePullPolicy',
     isOptional: true,
-    finds: ({ imagePullPolicy }) => imagePullPolicy !== 'Always',
+    check: ({ name, imagePullPolicy = 'IfNotPresent' }) =>
+      imagePullPolicy !== 'Always' && `container "${name}" has imagePullPolicy ${imagePullPolicy}`,
   },
 }

@@ -1,7 +1,6 @@
 /**
- * What a lint is: something that a cluster accepts and people regret. Each is a value in a table: what it looks at, what it says, why that
- * matters, what to do instead, and a short function. That function sees objects as the cluster made them and may ask the cluster that runs
- * them: whether a port answers, whom a selector finds, what a role allows.
+ * A lint reports a configuration that the API server accepts but that is likely to cause trouble. Each lint is an entry in a table: the
+ * kind of subject it inspects, its documentation, and a function that returns the problems of one subject.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type {
@@ -15,30 +14,21 @@ import type {
   NetworkPolicy,
   Pod,
   PodDisruptionBudget,
-  ReplicaSet,
   Service,
   StatefulSet,
   ValidatingWebhook,
 } from '../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
-import type { World } from '../../cluster/world.ts'
 import type { TreeMap } from '../../std/tree.ts'
-import type { Applied } from '../manifests/apply.ts'
+import type { Inventory, Workload } from './inventory.ts'
 
-/** What was applied, and the cluster in which it has come to rest. */
-export interface Scene {
-  readonly world: World
-  readonly applied: readonly Applied[]
-}
-
-/** What lints look at: parts of manifests that many kinds have, and kinds; `Role` is `ClusterRole`, too. */
+/** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */
 export interface Subjects {
-  /** Of a `Pod`. */
+  /** A container or init container of a `Pod` subject. */
   readonly Container: Container
-  /** What a manifest makes, whatever its kind: one that runs, as it runs; or as its template says. */
+  /** One Pod for each manifest that creates Pods: a real one if it exists, otherwise one built from the template. */
   readonly Pod: Pod
-  /** What keeps a number of Pods. */
-  readonly Workload: Deployment | ReplicaSet | StatefulSet
+  readonly Workload: Workload
   readonly ConfigMap: ConfigMap
   readonly CronJob: CronJob
   readonly Deployment: Deployment
@@ -54,33 +44,49 @@ export interface Subjects {
   readonly WebhookConfiguration: KubeObject & { readonly webhooks?: readonly ValidatingWebhook[] }
 }
 
-export interface Around extends Scene {
-  /** The whole object, where the subject is a part of it. */
+export interface Context {
+  readonly inventory: Inventory
+  /** The stored object that the subject belongs to. */
   readonly object: KubeObject
-  /** As the manifest has it, without anything that the cluster added. */
-  readonly written: TreeMap
-  /** One of each manifest that makes Pods. */
-  readonly pods: readonly Pod[]
+  /** The object as the manifest has it, without defaults. */
+  readonly source: TreeMap
+  /** The Pod that the object creates, if it creates any. */
+  readonly pod: Pod | undefined
 }
 
-/** What is wrong, for each thing that is; it begins with the word that is wrong in the manifest. Or only that something is. */
-export type Found = boolean | undefined | string | readonly string[]
+export interface Problem {
+  /** Names the field and the cause. The object's kind and name are printed before it. */
+  readonly message: string
+  /** The key or value under the lint's `field` that the finding points at. */
+  readonly value?: string | undefined
+  /** Evidence, one line each. */
+  readonly details?: readonly string[]
+  /** Replaces the lint's general fix. */
+  readonly fix?: string | undefined
+}
+
+/** A string is a problem with only a message. */
+export type Result = false | undefined | string | Problem | readonly Problem[]
 
 interface LintOf<Kind extends keyof Subjects> {
-  readonly of: Kind
-  /** Follows the name of what it was found in. */
-  readonly says: string
-  readonly because: string
-  /** Follows "instead". */
-  readonly instead: string
-  /** The field to point at. */
-  readonly at: string
-  /** Good advice that many do without, with reason: it must be switched on. */
+  readonly subject: Kind
+  /** What it finds, in one sentence. */
+  readonly description: string
+  /** Why that matters. */
+  readonly why: string
+  readonly fix: string
+  /** The field that findings point at, relative to the subject. */
+  readonly field: string
+  /** The name under which it was released. It is still accepted, and is the value of `lint` in findings. */
+  readonly formerName?: string
+  /** Off by default, because many deployments have good reasons not to follow it. */
   readonly isOptional?: true
-  readonly finds: (subject: Subjects[Kind], around: Around) => Found
+  /** `simulation`: needs running Pods. `static`: a simulation reports the same problem as an error. */
+  readonly onlyIn?: 'simulation' | 'static'
+  readonly check: (subject: Subjects[Kind], context: Context) => Result
 }
 
 export type Lint = { readonly [Kind in keyof Subjects]: LintOf<Kind> }[keyof Subjects]
 
-/** By names, which people write to switch one on or off. */
+/** Lints by name. */
 export type Lints = Readonly<Record<string, Lint>>

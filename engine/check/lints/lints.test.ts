@@ -1,69 +1,188 @@
-/**
- * Each lint finds what it is for in its example, and nothing once the example is mended: a line is replaced by what it says after
- * `# instead:`.
- */
+/** Each lint reports its example, and reports nothing once the lines with a `# fix:` comment are replaced by that comment. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { configureImages } from '../../cluster/configure-images.ts'
 import { beginHistory } from '../../cluster/history.ts'
 import { newCluster, nodes } from '../../cluster/presets/cluster.ts'
-import { settle } from '../../cluster/run.ts'
+import { run, settle } from '../../cluster/run.ts'
 import '../../parts/index.ts'
+import type { ImageRule } from '../../machine/runtime/image-settings.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { certificateText } from '../../std/certificate.ts'
-import { minutes } from '../../std/time.ts'
-import { waitUntilReady } from '../cluster/wait.ts'
+import { minutes, seconds } from '../../std/time.ts'
 import { applyManifests } from '../manifests/apply.ts'
-import type { Finding } from '../manifests/finding.ts'
+import { type Finding, headline } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
-import { refOf } from '../manifests/readiness.ts'
-import { findLints } from './find.ts'
-import { type Choice, GROUPS, LINTS } from './lints.ts'
+import { findLints, runLints } from './find.ts'
+import { type Choice, choiceProblem, GROUPS, isEnabled, LINTS, lintNamed, type NamedLint } from './lints.ts'
+import { lintReference } from './reference.ts'
+import type { Scene } from './scene.ts'
 
 const CLUSTER = settle(newCluster({ seed: 1, machines: nodes(3) }), minutes(5))
 
-function lint(text: string, choice: Choice): readonly Finding[] {
-  const { manifests } = readManifests(text, 'example.yaml')
-  const { history, applied, findings } = applyManifests(beginHistory('', 1, CLUSTER), manifests)
-  expect(findings.filter(({ severity }) => severity === 'error')).toEqual([])
-  const { world } = waitUntilReady(history.world, applied.map(refOf), minutes(1))
-  return findLints({ world, applied }, [choice])
-}
-
-/** For `CERTIFICATE` in an example. */
+/** Replaces `CERTIFICATE` in an example. */
 const CERTIFICATE = base64OfText(
   certificateText({ commonName: 'shop', names: ['shop.example'], from: 0, days: 90, key: [1, 2, 3, 4, 5, 6, 7, 8] }),
 )
 
-const INSTEAD = /^( *)(?! ).*# instead: ?(.*)$/gm
+function staticScene(text: string, rules: readonly ImageRule[] = []): Scene {
+  const { manifests } = readManifests(text.replaceAll('CERTIFICATE', CERTIFICATE), 'example.yaml')
+  const cluster = configureImages(CLUSTER, { unknownImages: 'stand-in', rules })
+  const { history, applied, findings } = applyManifests(beginHistory('', 1, cluster), manifests)
+  return { world: history.world, applied, manifests, findings, isStatic: true }
+}
 
-const examples = Object.keys(GROUPS).flatMap((group) => {
-  const path = join(import.meta.dirname, 'examples', `${group}.yaml`)
-  const text = readFileSync(path, 'utf8').replaceAll('CERTIFICATE', CERTIFICATE)
-  const [, ...sections] = text.split(/^### /m)
-  return sections.map((section) => {
-    const [name = ''] = section.split('\n')
-    return { name, text: section.slice(name.length + 1) }
+const simulated = (scene: Scene): Scene => ({
+  ...scene,
+  world: run(scene.world, scene.world.now + seconds(40)),
+  isStatic: false,
+})
+
+const only = (name: string): readonly Choice[] => [{ all: false, [name]: true }]
+
+const messages = (scene: Scene, name: string): readonly string[] =>
+  findLints(scene, only(name)).map(({ message }) => message)
+
+const EXAMPLES = new Map(
+  Object.keys(GROUPS).flatMap((group) => {
+    const [, ...sections] = readFileSync(join(import.meta.dirname, 'examples', `${group}.yaml`), 'utf8').split(/^### /m)
+    return sections.map((section) => {
+      const [name = ''] = section.split('\n')
+      return [name, section.slice(name.length + 1)] as const
+    })
+  }),
+)
+
+const example = (name: string): string => EXAMPLES.get(name)!
+
+const fixed = (text: string): string => text.replace(/^( *)(?! ).*# fix: ?(.*)$/gm, '$1$2')
+
+/** The findings in each mode in which the lint runs. */
+function findingsByMode({ name, lint }: NamedLint, text: string): readonly (readonly Finding[])[] {
+  const scene = staticScene(text)
+  expect(scene.findings?.filter(({ severity }) => severity === 'error')).toEqual([])
+  const scenes = [lint.onlyIn !== 'simulation' && scene, lint.onlyIn !== 'static' && simulated(scene)]
+  return scenes.flatMap((one) => (one ? [findLints(one, only(name))] : []))
+}
+
+const exampleFindings = new Map<string, readonly (readonly Finding[])[]>()
+
+function findingsOfExample(named: NamedLint): readonly (readonly Finding[])[] {
+  if (!exampleFindings.has(named.name)) exampleFindings.set(named.name, findingsByMode(named, example(named.name)))
+  return exampleFindings.get(named.name)!
+}
+
+describe('examples', () => {
+  test('every lint has one', () => {
+    expect([...EXAMPLES.keys()].sort()).toEqual(LINTS.map(({ name }) => name).sort())
+  })
+
+  test.each(LINTS)('$name', (named) => {
+    for (const findings of findingsOfExample(named))
+      expect([...new Set(findings.map(({ lint, rule }) => rule ?? lint))]).toEqual([named.name])
+    expect(findingsByMode(named, fixed(example(named.name))).flat()).toEqual([])
+  })
+
+  test('docs/lints.md is up to date', async () => {
+    const reference = lintReference((name) => {
+      const finding = findingsOfExample(lintNamed(name)!).at(-1)![0]!
+      return { manifests: example(name), finding: `line ${finding.place.line}: ${headline(finding)}` }
+    })
+    await expect(reference).toMatchFileSnapshot('../../../docs/lints.md')
+  }, 60_000)
+})
+
+describe('names', () => {
+  test('a former name selects the lint and stays the value of `lint`', () => {
+    const [finding] = findLints(staticScene(example('missing-ingress-backend')), only('dead-end'))
+    expect(finding).toMatchObject({ lint: 'dead-end', rule: 'missing-ingress-backend' })
+  })
+
+  test('the former name of a group is accepted', () => {
+    expect(choiceProblem('life')).toBeUndefined()
+    expect(isEnabled(lintNamed('bare-pod')!, [{ life: true }])).toBe(true)
+  })
+
+  test.each(['written-password', 'password-in-env'])('the annotation ignore.kubefold/%s silences the lint', (name) => {
+    const annotated = example('password-in-env').replace(
+      '{name: db}',
+      `{name: db, annotations: {ignore.kubefold/${name}: demo}}`,
+    )
+    expect(messages(staticScene(annotated), 'password-in-env')).toEqual([])
+  })
+
+  test('a misspelt name gets a suggestion', () => {
+    expect(choiceProblem('latest-tags')).toContain('Did you mean "latest-tag"?')
   })
 })
 
-test('every lint has an example', () => {
-  expect(examples.map(({ name }) => name).sort()).toEqual(LINTS.map(({ name }) => name).sort())
+test('a lint that throws is reported once, and the other lints still run', () => {
+  const latest = lintNamed('latest-tag')!
+  const check = () => {
+    throw new Error('broken')
+  }
+  const broken = { ...latest, name: 'broken', lint: { ...latest.lint, check } }
+  const pods = `${example('latest-tag')}---\n${example('latest-tag').replace('{name: web}', '{name: other}')}`
+  const findings = runLints(staticScene(pods), [broken, latest])
+  expect(findings.map(({ severity, lint, rule }) => [severity, lint ?? rule])).toEqual([
+    ['warning', 'latest-tag'],
+    ['warning', 'latest-tag'],
+    ['note', 'lint-failed'],
+  ])
 })
 
-/** Of each lint, the line that it points at, and what it says there. */
-const said: string[] = []
-
-test.each(examples)('$name', ({ name, text }) => {
-  const choice = { all: false, [name]: true }
-  const found = lint(text, choice)
-  expect([...new Set(found.map((one) => one.lint))]).toEqual([name])
-  expect(lint(text.replace(INSTEAD, '$1$2'), choice)).toEqual([])
-  const [{ place, message, because = [] }] = found as [Finding]
-  const line = text.split('\n')[place.line - 1]!.replace(/# instead:.*/, '')
-  said.push(`### ${name}\n${line.trim()}\n    ${[message, ...because].join('\n    ')}\n`)
+test('a misspelt targetPort is named, and no lint fails on it', () => {
+  const scene = simulated(staticScene(example('unknown-port-name').replace('targetPort: web', 'targetPort: htpp')))
+  expect(findLints(scene, [{ 'no-readiness-probe': false }])).toMatchObject([
+    { message: 'targetPort "htpp" is not the name of a port in the selected Pods', fix: 'Did you mean "http"?' },
+  ])
 })
 
-test('what they say', async () => {
-  await expect(said.join('\n')).toMatchFileSnapshot('examples/said.txt')
+describe('no conclusions from guesses', () => {
+  test('the ports of a stand-in count only if an image rule lists them', () => {
+    const text = example('closed-target-port').replace('nginx:1.27', 'example.com/web:1')
+    expect(messages(simulated(staticScene(text)), 'closed-target-port')).toEqual([])
+    const described = staticScene(text, [{ match: 'example.com/*', listens: [3000] }])
+    expect(messages(simulated(described), 'closed-target-port')).toHaveLength(1)
+  })
+
+  test('a rollout that lacks a node is not reported if the nodes were inferred', () => {
+    const scene = simulated(staticScene(example('stuck-rollout')))
+    expect(messages({ ...scene, hasInferredNodes: true }, 'stuck-rollout')).toEqual([])
+  })
+
+  test('an operator may create the Pods that a budget selects', () => {
+    const text = `${example('budget-selects-no-pods')}---\n{apiVersion: example.com/v1, kind: Database, metadata: {name: db}}`
+    expect(messages(staticScene(text), 'budget-selects-no-pods')).toEqual([])
+  })
+
+  test('a Service that was rejected is not also reported as missing', () => {
+    const text = fixed(example('missing-service')).replace('port: 6379', 'port: -1')
+    expect(messages(staticScene(text), 'missing-service')).toEqual([])
+  })
+
+  test('a CronJob that uses the network is not judged by its exit code', () => {
+    const text = example('failing-cronjob').replace('[cat, /data/report]', "[wget, 'http://reports.example']")
+    expect(messages(simulated(staticScene(text)), 'failing-cronjob')).toEqual([])
+  })
+})
+
+describe('simulated operations', () => {
+  const withQuota = (pods: number): string =>
+    `{apiVersion: v1, kind: ResourceQuota, metadata: {name: pods}, spec: {hard: {pods: ${pods}}}}\n---\n${example('single-replica')}`
+
+  test('a quota without room for the surge blocks a rollout', () => {
+    expect(messages(simulated(staticScene(withQuota(1))), 'stuck-rollout')).toEqual([
+      'a simulated rolling update got stuck, because the new Pod cannot be created within the ResourceQuota',
+    ])
+    expect(messages(simulated(staticScene(withQuota(2))), 'stuck-rollout')).toEqual([])
+  })
+
+  test('a CronJob that references a missing ConfigMap fails', () => {
+    const text = example('failing-cronjob')
+      .replace('busybox:1.37', 'example.com/report:1')
+      .replace(/command: .*/, 'envFrom: [{configMapRef: {name: settings}}]')
+    expect(messages(simulated(staticScene(text)), 'failing-cronjob').join()).toContain('configmap "settings" not found')
+  })
 })

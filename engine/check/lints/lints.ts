@@ -1,8 +1,9 @@
-/** All lints, in groups that can be switched on and off together. */
+/** The catalogue of lints, and how users turn them on and off by name or by group. */
+import { didYouMean } from '../schema/problems.ts'
 import { AVAILABILITY } from './availability.ts'
 import { CONFIGURATION } from './configuration.ts'
 import { IMAGES } from './images.ts'
-import { LIFE } from './life.ts'
+import { LIFECYCLE } from './lifecycle.ts'
 import type { Lint, Lints } from './lint.ts'
 import { NETWORK } from './network.ts'
 import { PERMISSIONS } from './permissions.ts'
@@ -13,44 +14,68 @@ export const GROUPS: Readonly<Record<string, Lints>> = {
   availability: AVAILABILITY,
   configuration: CONFIGURATION,
   images: IMAGES,
-  life: LIFE,
+  lifecycle: LIFECYCLE,
   network: NETWORK,
   permissions: PERMISSIONS,
   resources: RESOURCES,
   security: SECURITY,
 }
 
-export interface Named {
+export const FORMER_GROUP_NAMES: Readonly<Record<string, string>> = { lifecycle: 'life' }
+
+export interface NamedLint {
   readonly name: string
   readonly group: string
   readonly lint: Lint
 }
 
-export const LINTS: readonly Named[] = Object.entries(GROUPS).flatMap(([group, lints]) =>
+export const LINTS: readonly NamedLint[] = Object.entries(GROUPS).flatMap(([group, lints]) =>
   Object.entries(lints).map(([name, lint]) => ({ name, group, lint })),
 )
 
+/** The current name, then the former one if there is one. */
+export const namesOf = ({ name, lint }: NamedLint): readonly string[] =>
+  lint.formerName ? [name, lint.formerName] : [name]
+
+const BY_NAME = new Map(LINTS.flatMap((named) => namesOf(named).map((name) => [name, named] as const)))
+
+/** Accepts former names too. */
+export const lintNamed = (name: string): NamedLint | undefined => BY_NAME.get(name)
+
 const ALL = 'all'
 
-/** Names of lints and groups, and whether they are wanted. */
+const CURRENT_NAMES = [...LINTS.map(({ name }) => name), ...Object.keys(GROUPS), ALL]
+
+/** Every name that a `Choice` may contain, including former ones. */
+export const CHOICE_NAMES: readonly string[] = [
+  ...new Set([...CURRENT_NAMES, ...BY_NAME.keys(), ...Object.values(FORMER_GROUP_NAMES)]),
+]
+
+/** Turns lints on or off, by name, by group or with `all`. */
 export type Choice = Readonly<Record<string, boolean>>
 
-export const isLint = (name: string): boolean => LINTS.some((one) => one.name === name)
-
-/** What is wrong with a name in a choice. */
-export const choiceProblem = (name: string): string | undefined =>
-  name === ALL || Object.hasOwn(GROUPS, name) || isLint(name)
-    ? undefined
-    : `there is no lint "${name}", and no group of them`
-
-/** The first choice that says something decides, and in it what is said of the lint itself before what is said of many. */
-export function isWanted({ name, group, lint }: Named, choices: readonly Choice[]): boolean {
-  const said = choices.map((choice) => choice[name] ?? choice[group] ?? choice[ALL])
-  return said.find((one) => one !== undefined) ?? !lint.isOptional
+/** Reads `on` and `off`, which YAML delivers as booleans or as strings. Anything else is undefined. */
+export function parseSwitch(value: unknown): boolean | undefined {
+  if (value === true || value === 'on' || value === 'true') return true
+  return value === false || value === 'off' || value === 'false' ? false : undefined
 }
 
-/** Why it matters, and what to do. */
-export const remedyOf = ({ because, instead }: Lint): string => `${because}; instead, ${instead}`
+export const suggestName = (name: string, names: readonly string[] = CURRENT_NAMES): string =>
+  didYouMean(name, names) ?? 'Run `kubefold check --list-lints` for the names.'
 
-/** `a Service leads to a port on which nobody listens` */
-export const sentenceOf = ({ of, says }: Lint): string => `${/^[AEIOU]/.test(of) ? 'an' : 'a'} ${of} ${says}`
+/** The error message for an unknown name in a choice. */
+export const choiceProblem = (name: string): string | undefined =>
+  CHOICE_NAMES.includes(name) ? undefined : `there is no lint "${name}" and no group of that name. ${suggestName(name)}`
+
+/** The first choice that covers the lint decides. Within a choice, the lint's name beats its group, which beats `all`. */
+export function isEnabled(named: NamedLint, choices: readonly Choice[]): boolean {
+  const keys = [...namesOf(named), named.group, FORMER_GROUP_NAMES[named.group] ?? named.group, ALL]
+  const settings = choices.flatMap((choice) => keys.map((key) => choice[key]))
+  return settings.find((setting) => setting !== undefined) ?? !named.lint.isOptional
+}
+
+/** What the lint finds, in one sentence. */
+export const descriptionOf = ({ description }: Lint): string => description
+
+/** Why it matters, and how to fix it. */
+export const helpOf = ({ why, fix }: Lint): string => `${why} ${fix}`

@@ -1,236 +1,119 @@
-/** Whether requests find their way, and only those that should. */
-import { keyFor } from '../../api/object.ts'
-import type {
-  EndpointSlice,
-  Ingress,
-  IngressBackend,
-  NetworkPolicy,
-  NetworkPolicyPeer,
-  Pod,
-  Secret,
-  Service,
-} from '../../api/types.generated.ts'
-import { machinesOf } from '../../cluster/network.ts'
-import type { World } from '../../cluster/world.ts'
-import { getObject } from '../../etcd/store.ts'
-import { judge, type PolicedPod, selects } from '../../machine/network/policies.ts'
-import { connect } from '../../machine/network/trace.ts'
-import { textOfBase64 } from '../../std/base64.ts'
-import { readCertificate, vouchesFor } from '../../std/certificate.ts'
-import type { Around, Lints } from './lint.ts'
-import { hasPodsIn, isReady, objectsOf, podsSelected, slicesOf } from './questions.ts'
-
-// ---- Services ----
-
-/** Ports of its Pods at which nobody answers a knock. */
-const silentPorts = (world: World, { endpoints = [], ports = [] }: EndpointSlice): readonly string[] =>
-  ports.flatMap(({ port = 0, protocol }) => {
-    const silent = endpoints.filter(isReady).find(({ nodeName = '', addresses: [address = ''] }) => {
-      const from = { of: 'machine', node: nodeName } as const
-      return protocol === 'TCP' && connect(machinesOf(world), from, address, port).verdict.outcome === 'closed'
-    })
-    return silent ? [`${port} of ${silent.targetRef?.name}`] : []
-  })
-
-/** Names of ports that no container of its Pods has. */
-function unknownPortNames({ metadata, spec }: Service, around: Around): readonly string[] {
-  const pods = spec.selector ? podsSelected(around, metadata.namespace, { matchLabels: spec.selector }) : []
-  const names = pods.flatMap((pod) =>
-    [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap(({ ports = [] }) =>
-      ports.map(({ name }) => name),
-    ),
-  )
-  const wanted = (spec.ports ?? []).map(({ targetPort }) => targetPort)
-  return wanted.filter((port) => typeof port === 'string').filter((port) => pods.length > 0 && !names.includes(port))
-}
-
-// ---- Ingresses ----
-
-interface Route {
-  /** Host and path. */
-  readonly to: string
-  readonly backend: IngressBackend
-}
-
-const routesOf = ({ spec }: Ingress): readonly Route[] => [
-  ...(spec?.defaultBackend ? [{ to: '', backend: spec.defaultBackend }] : []),
-  ...(spec?.rules ?? []).flatMap(({ host = '*', http }) =>
-    (http?.paths ?? []).map(({ path = '/', backend }) => ({ to: `${host}${path}`, backend })),
-  ),
-]
-
-function isDeadEnd(world: World, namespace: string | undefined, { service }: IngressBackend): boolean {
-  if (!service) return false
-  const found = getObject(world.server.store, 'services', keyFor(namespace, service.name)) as Service | undefined
-  const { name, number } = service.port ?? {}
-  return !found?.spec.ports?.some((port) => port.port === number || (name !== undefined && port.name === name))
-}
-
-/** Routes that another Ingress of the same controller has as well. */
-function takenRoutes(ingress: Ingress, world: World): readonly string[] {
-  const others = objectsOf<Ingress>(world, 'ingresses.networking.k8s.io').filter(
-    ({ metadata, spec }) =>
-      metadata.uid !== ingress.metadata.uid && spec?.ingressClassName === ingress.spec?.ingressClassName,
-  )
-  const taken = new Set(others.flatMap(routesOf).map(({ to }) => to))
-  return routesOf(ingress)
-    .map(({ to }) => to)
-    .filter((to) => to !== '' && taken.has(to))
-}
-
-function strangeHosts({ metadata, spec }: Ingress, world: World): readonly string[] {
-  return (spec?.tls ?? []).flatMap(({ hosts = [], secretName = '' }) => {
-    const secret = getObject(world.server.store, 'secrets', keyFor(metadata.namespace, secretName)) as
-      | Secret
-      | undefined
-    const text = secret?.data?.['tls.crt']
-    const certificate = text === undefined ? undefined : readCertificate(textOfBase64(text))
-    return certificate ? hosts.filter((host) => !vouchesFor(certificate, host)) : []
-  })
-}
-
-// ---- policies ----
-
-const POLICIES = 'networkpolicies.networking.k8s.io'
-
-const policed = (world: World, pod: Pod): PolicedPod => ({
-  pod,
-  namespaceLabels: getObject(world.server.store, 'namespaces', pod.metadata.namespace ?? '')?.metadata.labels,
-  policies: objectsOf<NetworkPolicy>(world, POLICIES, pod.metadata.namespace).filter((policy) => selects(policy, pod)),
-})
-
-/** Whether policies let a Pod ask the name server of the cluster, if somebody enforces them. */
-function mayAskNames(world: World, pod: Pod): boolean {
-  const server = objectsOf<Pod>(world, 'pods', 'kube-system').find(
-    ({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns',
-  )
-  if (!server) return true
-  const packet = {
-    protocol: 'udp',
-    source: '',
-    sourcePort: 40_000,
-    destination: server.status?.podIP ?? '',
-    destinationPort: 53,
-    ttl: 64,
-    length: 60,
-    note: '',
-  } as const
-  return judge({ packet, source: policed(world, pod), target: policed(world, server) }).allowed
-}
-
-const allowsSome = ({ spec }: NetworkPolicy): boolean => (spec.egress ?? []).length > 0
-
-const selectedBy = ({ metadata, spec }: NetworkPolicy, around: Around): readonly Pod[] =>
-  podsSelected(around, metadata.namespace, spec.podSelector)
-
-/** Labels that no Pod has, by which it lets somebody in or out. */
-function strangers({ metadata, spec }: NetworkPolicy, around: Around): readonly string[] {
-  const peers = [
-    ...(spec.ingress ?? []).flatMap(({ from = [] }) => from),
-    ...(spec.egress ?? []).flatMap(({ to = [] }) => to),
-  ]
-  const isNobody = ({ podSelector, namespaceSelector }: NetworkPolicyPeer) =>
-    podSelector !== undefined &&
-    !namespaceSelector &&
-    podsSelected(around, metadata.namespace, podSelector).length === 0
-  return peers.filter(isNobody).flatMap(({ podSelector }) => Object.values(podSelector?.matchLabels ?? {}).slice(0, 1))
-}
+/** Lints about Services, Ingresses and NetworkPolicies. */
+import { duplicateRoutes, missingBackends, uncoveredHosts } from './ingresses.ts'
+import { selectsNothing } from './inventory.ts'
+import type { Lints } from './lint.ts'
+import { blockedDns, unknownPeers } from './network-policies.ts'
+import { closedTargetPorts, undeclaredTargetPorts, unknownPortNames } from './service-ports.ts'
+import { formatSelector } from './wording.ts'
 
 export const NETWORK: Lints = {
-  'silent-port': {
-    of: 'Service',
-    says: 'leads to a port on which nobody listens',
-    because: 'whoever asks is refused',
-    instead: 'let targetPort be a port that the program opens',
-    at: 'spec.ports',
-    finds: (service, { world }) => slicesOf(world, service).flatMap((slice) => silentPorts(world, slice)),
+  'closed-target-port': {
+    formerName: 'silent-port',
+    subject: 'Service',
+    description: 'A Service forwards to a port on which its Pods do not listen.',
+    why: 'Connections to this port of the Service are refused.',
+    fix: 'Set targetPort to the port on which the application listens.',
+    field: 'spec.ports',
+    onlyIn: 'simulation',
+    check: closedTargetPorts,
+  },
+  'undeclared-target-port': {
+    subject: 'Service',
+    description: 'The Pods of a Service declare ports, and the Service forwards to none of them.',
+    why: 'If the declared ports are right, connections to the Service are refused.',
+    fix: 'Correct targetPort, which defaults to port, or declare the port in the container.',
+    field: 'spec.ports',
+    check: undeclaredTargetPorts,
   },
   'unknown-port-name': {
-    of: 'Service',
-    says: 'leads to a port that none of its Pods calls so',
-    because: 'the Service has no address to send requests to',
-    instead: 'write the number, or the name that a container gives its port',
-    at: 'spec.ports',
-    finds: unknownPortNames,
+    subject: 'Service',
+    description: 'The targetPort of a Service is a name that none of its Pods declares.',
+    why: 'The Service has no endpoints for this port, so connections to it fail.',
+    fix: "Use the port number, or a name from the container's ports.",
+    field: 'spec.ports',
+    check: unknownPortNames,
   },
   'open-service': {
-    of: 'Service',
-    says: 'can be reached from outside the cluster',
-    because: 'everybody there may knock',
-    instead: 'leave it to an Ingress, which knows hosts and certificates',
-    at: 'spec.type',
+    subject: 'Service',
+    description: 'A Service has type NodePort or LoadBalancer.',
+    why: 'Clients outside the cluster can reach the Pods directly, without the TLS and routing rules of an Ingress or Gateway.',
+    fix: 'Use type ClusterIP behind an Ingress or Gateway.',
+    field: 'spec.type',
     isOptional: true,
-    finds: ({ spec }) => (spec.type === 'NodePort' || spec.type === 'LoadBalancer') && spec.type,
+    check: ({ spec: { type } }) =>
+      (type === 'NodePort' || type === 'LoadBalancer') && `type ${type} exposes it outside the cluster`,
   },
-  'dead-end': {
-    of: 'Ingress',
-    says: 'leads to a Service that there is not, or not with this port',
-    because: 'whoever comes is told that something is wrong with the server',
-    instead: 'name a Service of the same namespace, and a port of it',
-    at: 'spec',
-    finds: (ingress, { world }) =>
-      routesOf(ingress)
-        .filter(({ backend }) => isDeadEnd(world, ingress.metadata.namespace, backend))
-        .map(({ backend }) => backend.service!.name),
+  'missing-ingress-backend': {
+    formerName: 'dead-end',
+    subject: 'Ingress',
+    description: 'An Ingress routes to a Service or a Service port that does not exist.',
+    why: 'The Ingress controller answers requests for this route with an error, usually 503.',
+    fix: 'Name a Service of the same namespace and one of its ports.',
+    field: 'spec',
+    check: missingBackends,
   },
-  'taken-route': {
-    of: 'Ingress',
-    says: 'wants requests that another one takes, too',
-    because: 'which of them gets a request depends on the controller',
-    instead: 'let each have a host or a path of its own',
-    at: 'spec.rules',
-    finds: (ingress, { world }) => takenRoutes(ingress, world),
+  'duplicate-ingress-route': {
+    formerName: 'taken-route',
+    subject: 'Ingress',
+    description: 'Two Ingresses of the same class define the same host and path.',
+    why: 'Which of them receives the traffic depends on the Ingress controller, and some controllers reject the second one.',
+    fix: 'Give each Ingress its own host or path.',
+    field: 'spec.rules',
+    check: duplicateRoutes,
   },
   'wrong-certificate': {
-    of: 'Ingress',
-    says: 'shows a certificate for somebody else',
-    because: 'browsers warn of it',
-    instead: 'ask for one that names this host',
-    at: 'spec.tls',
-    finds: (ingress, { world }) => strangeHosts(ingress, world),
+    subject: 'Ingress',
+    description: 'The TLS certificate of an Ingress does not cover one of its hosts.',
+    why: 'Clients reject the connection because the host name does not match.',
+    fix: 'Issue a certificate that lists this host as a subject alternative name.',
+    field: 'spec.tls',
+    check: uncoveredHosts,
   },
   'no-certificate': {
-    of: 'Ingress',
-    says: 'lets people ask without encryption',
-    because: 'whoever is on the way reads and changes what they see',
-    instead: 'name a certificate (tls)',
-    at: 'spec',
+    subject: 'Ingress',
+    description: 'An Ingress has no TLS configuration.',
+    why: 'Unless a load balancer terminates TLS, traffic can be read and changed in transit.',
+    fix: 'Add spec.tls with a Secret that holds the certificate.',
+    field: 'spec',
     isOptional: true,
-    finds: ({ spec }) => !spec?.tls?.length,
+    check: ({ spec }) => !spec?.tls?.length && 'spec.tls is not set, so it serves plain HTTP',
   },
-  'idle-policy': {
-    of: 'NetworkPolicy',
-    says: 'protects nobody',
-    because: 'no Pod has the labels that it selects',
-    instead: "select labels of the Pods' template",
-    at: 'spec.podSelector',
-    finds: (policy, around) => hasPodsIn(around, policy.metadata.namespace) && selectedBy(policy, around).length === 0,
+  'policy-selects-no-pods': {
+    formerName: 'idle-policy',
+    subject: 'NetworkPolicy',
+    description: 'The podSelector of a NetworkPolicy matches no Pod.',
+    why: 'The policy has no effect: it neither isolates the intended Pods nor allows their traffic.',
+    fix: "Use labels of the workload's Pod template in spec.podSelector, or remove the policy.",
+    field: 'spec.podSelector',
+    check: ({ metadata: { namespace }, spec: { podSelector = {} } }, { inventory }) =>
+      selectsNothing(inventory, namespace, podSelector) &&
+      `spec.podSelector (${formatSelector(podSelector)}) matches no Pod in namespace "${namespace}"`,
   },
-  'forbidden-names': {
-    of: 'NetworkPolicy',
-    says: 'keeps its Pods from finding anybody by name',
-    because: 'no policy lets them ask the name server',
-    instead: 'allow port 53 as well, for UDP and TCP',
-    at: 'spec.egress',
-    finds: (policy, around) =>
-      allowsSome(policy) && selectedBy(policy, around).some((pod) => !mayAskNames(around.world, pod)),
+  'blocked-dns': {
+    formerName: 'forbidden-names',
+    subject: 'NetworkPolicy',
+    description: 'A NetworkPolicy allows some egress, but no policy allows DNS.',
+    why: 'The Pods cannot resolve any name, not even those of the Services that they may connect to.',
+    fix: 'Add an egress rule that allows UDP and TCP port 53 to kube-dns.',
+    field: 'spec.egress',
+    check: blockedDns,
   },
   'unknown-peer': {
-    of: 'NetworkPolicy',
-    says: 'speaks of Pods that there are not',
-    because: 'a label that nobody has lets nobody through',
-    instead: 'select labels that those Pods have',
-    at: 'spec',
+    subject: 'NetworkPolicy',
+    description: 'A rule of a NetworkPolicy selects no Pod.',
+    why: 'The rule allows no traffic, so the intended peer is blocked.',
+    fix: "Use labels of the peer's Pods, and add a namespaceSelector if they are in another namespace.",
+    field: 'spec',
     isOptional: true,
-    finds: strangers,
+    check: unknownPeers,
   },
   'no-policy': {
-    of: 'Pod',
-    says: 'may be asked by every Pod of the cluster',
-    because: 'no NetworkPolicy selects it',
-    instead: 'add one that says who needs it',
-    at: 'metadata.labels',
+    subject: 'Pod',
+    description: 'No NetworkPolicy selects a Pod.',
+    why: 'Every Pod in the cluster can connect to it.',
+    fix: 'Add a NetworkPolicy that allows only the traffic that it needs.',
+    field: 'metadata.labels',
     isOptional: true,
-    finds: (pod, { world }) => policed(world, pod).policies.length === 0,
+    check: (pod, { inventory }) => inventory.policiesOf(pod).length === 0 && 'no NetworkPolicy selects the Pod',
   },
 }

@@ -1,185 +1,246 @@
-/** Who may do what: asked of the rules by which the API server of the cluster decides. */
+/** Lints about RBAC. They evaluate rules with the API server's own authorizer. */
 import { allServed } from '../../api/schema-table.ts'
-import { type BindingObject, covers, type PolicyRule, roleOf, type Subject } from '../../apiserver/rbac.ts'
-import type { Around, Lints } from './lint.ts'
+import { type BindingObject, covers, type PolicyRule, roleOf } from '../../apiserver/rbac.ts'
+import { editDistance } from '../../kubectl/suggest.ts'
+import { grouped } from '../../std/grouped.ts'
+import { remembered } from '../../std/remembered.ts'
+import type { Context, Lints, Problem, Result } from './lint.ts'
+import { joinNames, quote } from './wording.ts'
 
-const NOBODY = { name: '', groups: [] }
+type Rules = readonly PolicyRule[]
 
-/** `get secrets`, `create pods/exec`, `impersonate users`: whether the rules allow it, whatever the name. */
-function allows(rules: readonly PolicyRule[], verb: string, what: string, group = ''): boolean {
-  const [resource = '', subresource = ''] = what.split('/')
-  const asked = { user: NOBODY, verb, group, resource, subresource, namespace: '', name: '' }
-  return rules.some((rule) => covers(rule, asked))
+const ANY_USER = { name: '', groups: [] }
+
+/** Whether the rules allow a verb on every object of a resource, such as `secrets` or `pods/exec`. */
+function allows(rules: Rules, verb: string, path: string, group = ''): boolean {
+  const [resource = '', subresource = ''] = path.split('/')
+  const request = { user: ANY_USER, verb, group, resource, subresource, namespace: '', name: '' }
+  return rules.some((rule) => covers(rule, request))
 }
-
-const RBAC = 'rbac.authorization.k8s.io'
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete']
 
-const allowsAll = (rules: readonly PolicyRule[]): boolean => VERBS.every((verb) => allows(rules, verb, '*', '*'))
+const allowsEverything = (rules: Rules): boolean => VERBS.every((verb) => allows(rules, verb, '*', '*'))
 
-/** To whom a binding grants this; who may do everything is told once. */
-function granted(
-  { subjects = [], ...binding }: BindingObject,
-  { world }: Around,
-  isMeant: (rules: readonly PolicyRule[]) => boolean,
-): readonly string[] {
-  const rules = roleOf(world.server.store, binding)?.rules ?? []
-  const isTold = isMeant !== allowsAll && allowsAll(rules)
-  return isMeant(rules) && !isTold ? subjects.map(({ name }) => name) : []
+const CLUSTER_ADMIN: Rules = [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'] }]
+
+function rulesOf(binding: BindingObject, { inventory }: Context): Rules {
+  const isClusterAdmin = binding.roleRef.kind === 'ClusterRole' && binding.roleRef.name === 'cluster-admin'
+  return roleOf(inventory.world.server.store, binding)?.rules ?? (isClusterAdmin ? CLUSTER_ADMIN : [])
 }
 
-const isEverywhere = ({ kind }: BindingObject): boolean => kind === 'ClusterRoleBinding'
+const isClusterWide = ({ kind }: BindingObject): boolean => kind === 'ClusterRoleBinding'
 
-const ANYBODY = ['system:anonymous', 'system:authenticated', 'system:unauthenticated', 'system:serviceaccounts']
+function grantProblem(binding: BindingObject, permission: string): Problem | undefined {
+  const { subjects = [], roleRef, metadata } = binding
+  if (subjects.length === 0) return undefined
+  const grantees = joinNames(subjects.map(({ kind, name }) => `${kind} "${name}"`))
+  const scope = isClusterWide(binding) ? 'in all namespaces' : `in namespace "${metadata.namespace}"`
+  return {
+    message: `${roleRef.kind} "${roleRef.name}" allows ${grantees} to ${permission} ${scope}`,
+    value: subjects[0]?.name,
+  }
+}
 
-const isAnybody = ({ name }: Subject): boolean => ANYBODY.includes(name)
+type Permission = readonly [verb: string, resource: string, group?: string]
 
-/** Nothing is kept under these names: rules speak of them, as whom one may act and for whom one may sign. */
-const NEVER_SERVED = ['signers', 'users', 'groups', 'uids', 'userextras']
-
-/** Those of the groups that are built in; others may have anything. */
-function unknownResources({ apiGroups = [], resources = [] }: PolicyRule): readonly string[] {
-  const served = allServed()
-  if (!apiGroups.every((group) => served.some((one) => one.group === group))) return []
-  return resources.filter((name) => {
-    const [plural] = name.split('/')
-    return (
-      plural !== '*' &&
-      !NEVER_SERVED.includes(plural!) &&
-      !served.some((one) => one.plural === plural && apiGroups.includes(one.group))
+/** Reports bindings that grant one of the permissions. Those that grant everything are left to `all-permissions`. */
+const grants =
+  (scope: 'cluster' | 'namespace' | 'any', permissions: readonly Permission[]) =>
+  (binding: BindingObject, context: Context): Result => {
+    if (scope !== 'any' && isClusterWide(binding) !== (scope === 'cluster')) return undefined
+    const rules = rulesOf(binding, context)
+    const granted = permissions.filter(([verb, resource, group]) => allows(rules, verb, resource, group))
+    if (granted.length === 0 || allowsEverything(rules)) return undefined
+    const phrases = [...grouped(granted, ([, resource]) => resource)].map(
+      ([resource, verbs]) => `${joinNames(verbs.map(([verb]) => verb))} ${resource}`,
     )
+    return grantProblem(binding, joinNames(phrases))
+  }
+
+const RBAC = 'rbac.authorization.k8s.io'
+
+const READ_SECRETS: readonly Permission[] = [
+  ['get', 'secrets'],
+  ['list', 'secrets'],
+  ['watch', 'secrets'],
+]
+
+const EXEC: readonly Permission[] = [
+  ['create', 'pods/exec'],
+  ['create', 'pods/attach'],
+]
+
+const PUBLIC_SUBJECTS: Readonly<Record<string, string>> = {
+  'system:anonymous': 'unauthenticated clients',
+  'system:unauthenticated': 'unauthenticated clients',
+  'system:authenticated': 'every authenticated user and ServiceAccount',
+  'system:serviceaccounts': 'every ServiceAccount in the cluster',
+}
+
+/** Every cluster has these, whether or not the simulated one does. */
+const isDefaultRole = ({ kind, name }: BindingObject['roleRef']): boolean =>
+  name.startsWith('system:') ||
+  (kind === 'ClusterRole' ? /^(?:cluster-admin|admin|edit|view)$/ : /^extension-apiserver-authentication-reader$/).test(
+    name,
+  )
+
+function missingRole(binding: BindingObject, { inventory }: Context): Result {
+  const { roleRef, metadata } = binding
+  if (isDefaultRole(roleRef) || roleOf(inventory.world.server.store, binding)) return undefined
+  return (
+    !inventory.isIncomplete(metadata.namespace) &&
+    `roleRef names ${roleRef.kind} "${roleRef.name}", which is neither in the manifests nor a default role`
+  )
+}
+
+/** Resources that only exist for authorization. */
+const VIRTUAL_RESOURCES = ['*', 'signers', 'users', 'groups', 'uids', 'userextras']
+
+const indexServed = remembered((served: ReturnType<typeof allServed>) => ({
+  groups: new Set(served.map(({ group }) => group)),
+  byPlural: grouped(served, ({ plural }) => plural),
+}))
+
+/**
+ * Only reports a resource that is in another built-in group or is written in the singular. Other unknown names may belong to
+ * another version of Kubernetes or to a feature gate, and roles often list them for compatibility.
+ */
+function unknownResources({ apiGroups = [], resources = [] }: PolicyRule): readonly Problem[] {
+  const { groups, byPlural } = indexServed(allServed())
+  if (!apiGroups.every((group) => groups.has(group))) return []
+  return resources.flatMap((value) => {
+    const [name = ''] = value.split('/')
+    const isServed = byPlural.get(name)?.some(({ group }) => apiGroups.includes(group))
+    if (isServed || VIRTUAL_RESOURCES.includes(name)) return []
+    const lower = name.toLowerCase()
+    const spellings = [lower, `${lower}s`, `${lower}es`, lower.replace(/y$/, 'ies')]
+    const meant = spellings.flatMap((plural) => byPlural.get(plural) ?? [])[0] ?? nearlyNamed(lower)
+    if (!meant) return []
+    const message = `a rule names the resource "${name}", which does not exist in API group ${joinNames(apiGroups.map(quote))}`
+    return [{ message, value, fix: `Use the resource "${meant.plural}" with the API group "${meant.group}".` }]
   })
+}
+
+const nearlyNamed = (name: string) =>
+  allServed().find(({ plural }) => editDistance(name, plural) <= 2 && name.length > 4)
+
+function wildcards(rules: Rules): Result {
+  const fields = (['verbs', 'resources', 'apiGroups'] as const).filter((field) =>
+    rules.some((rule) => rule[field]?.includes('*')),
+  )
+  return fields.length > 0 && { message: `its rules use the wildcard "*" in ${joinNames(fields)}`, value: '*' }
 }
 
 export const PERMISSIONS: Lints = {
   'all-permissions': {
-    of: 'RoleBinding',
-    says: 'lets somebody do everything',
-    because: 'whoever gets hold of that identity has all that the binding covers',
-    instead: 'grant what is needed; kubectl auth can-i --list shows what that would be',
-    at: 'subjects',
-    finds: (binding, around) => granted(binding, around, allowsAll),
+    subject: 'RoleBinding',
+    description: 'A binding grants every verb on every resource, as cluster-admin does.',
+    why: "Anyone who obtains the subject's credentials has full control within the binding's scope.",
+    fix: 'Bind a role that lists only the verbs and resources that the subject needs.',
+    field: 'subjects',
+    check: (binding, context) =>
+      allowsEverything(rulesOf(binding, context)) && grantProblem(binding, 'perform any action on any resource'),
   },
   'all-secrets': {
-    of: 'RoleBinding',
-    says: 'lets somebody read every Secret of the cluster',
-    because: 'among them are the passwords of those who may do more',
-    instead: 'bind the role in single namespaces, or name the Secrets (resourceNames)',
-    at: 'subjects',
-    finds: (binding, around) =>
-      isEverywhere(binding)
-        ? granted(binding, around, (rules) => ['get', 'list', 'watch'].some((verb) => allows(rules, verb, 'secrets')))
-        : [],
+    subject: 'RoleBinding',
+    description: 'A ClusterRoleBinding grants read access to all Secrets.',
+    why: 'Secrets often hold more powerful credentials, so this is a path to privilege escalation.',
+    fix: 'Use RoleBindings in the namespaces that need it, or restrict the rule with resourceNames.',
+    field: 'subjects',
+    check: grants('cluster', READ_SECRETS),
   },
-  'all-shells': {
-    of: 'RoleBinding',
-    says: 'lets somebody run commands in every Pod of the cluster',
-    because: 'there they may do whatever the Pod may',
-    instead: 'bind the role in single namespaces',
-    at: 'subjects',
-    finds: (binding, around) =>
-      isEverywhere(binding)
-        ? granted(binding, around, (rules) =>
-            ['pods/exec', 'pods/attach', 'nodes/proxy'].some((what) => allows(rules, 'create', what)),
-          )
-        : [],
+  'cluster-wide-exec': {
+    formerName: 'all-shells',
+    subject: 'RoleBinding',
+    description: 'A ClusterRoleBinding allows running commands in all Pods.',
+    why: 'A command in a Pod can use its ServiceAccount token and its mounted Secrets.',
+    fix: 'Use RoleBindings in the namespaces that need it.',
+    field: 'subjects',
+    check: grants('cluster', [...EXEC, ['create', 'nodes/proxy']]),
   },
-  'own-promotion': {
-    of: 'RoleBinding',
-    says: 'lets somebody grant themselves more',
-    because: 'with escalate, bind or impersonate every other rule is idle',
-    instead: 'let somebody with these permissions make the roles beforehand',
-    at: 'subjects',
-    finds: (binding, around) =>
-      granted(
-        binding,
-        around,
-        (rules) =>
-          allows(rules, 'escalate', 'clusterroles', RBAC) ||
-          allows(rules, 'bind', 'clusterroles', RBAC) ||
-          allows(rules, 'impersonate', 'users'),
-      ),
+  'rbac-escalation': {
+    formerName: 'own-promotion',
+    subject: 'RoleBinding',
+    description: 'A binding grants the verb escalate, bind or impersonate without restriction.',
+    why: 'With these verbs, the subject can obtain permissions that it was not granted.',
+    fix: 'Remove the verb, or restrict the rule with resourceNames.',
+    field: 'subjects',
+    check: grants('any', [
+      ['escalate', 'clusterroles', RBAC],
+      ['bind', 'clusterroles', RBAC],
+      ['impersonate', 'users'],
+    ]),
   },
   'open-to-everybody': {
-    of: 'RoleBinding',
-    says: 'grants something to everybody',
-    because: 'whoever reaches the API server may do it, some even without a password',
-    instead: 'name those who need it',
-    at: 'subjects',
-    finds: ({ subjects = [] }) => subjects.filter(isAnybody).map(({ name }) => name),
+    subject: 'RoleBinding',
+    description: 'A binding grants a role to all users, all ServiceAccounts or anonymous clients.',
+    why: 'The permissions are not limited to the clients that need them.',
+    fix: 'Bind the role to specific users, groups or ServiceAccounts.',
+    field: 'subjects',
+    check: ({ subjects = [], roleRef }) =>
+      subjects
+        .filter(({ name }) => Object.hasOwn(PUBLIC_SUBJECTS, name))
+        .map(({ name }) => ({
+          message: `subject "${name}" grants ${roleRef.kind} "${roleRef.name}" to ${PUBLIC_SUBJECTS[name]}`,
+          value: name,
+        })),
   },
   'missing-role': {
-    of: 'RoleBinding',
-    says: 'grants a role that there is not',
-    because: 'nobody may do anything by it, and nothing says so',
-    instead: 'name a role that the cluster has, or apply it, too',
-    at: 'roleRef.name',
-    finds: (binding, { world }) => !roleOf(world.server.store, binding) && binding.roleRef.name,
+    subject: 'RoleBinding',
+    description: 'A binding references a Role or ClusterRole that does not exist.',
+    why: 'The API server accepts the binding, but it grants nothing until the role exists.',
+    fix: 'Correct roleRef.kind and roleRef.name, or add the role to the manifests.',
+    field: 'roleRef.name',
+    check: missingRole,
   },
   'unknown-resource': {
-    of: 'Role',
-    says: 'speaks of a resource that there is not in its API group',
-    because: 'the rule allows nothing',
-    instead: 'write what kubectl api-resources calls it, with its group',
-    at: 'rules',
-    finds: ({ rules }) => rules?.flatMap(unknownResources),
+    subject: 'Role',
+    description: 'An RBAC rule misspells a built-in resource or puts it in the wrong API group.',
+    why: 'The API server accepts the rule, but it grants nothing for this resource.',
+    fix: 'Use the plural name and the API group that kubectl api-resources shows.',
+    field: 'rules',
+    check: ({ rules }) => rules?.flatMap(unknownResources),
   },
   'secrets-of-namespace': {
-    of: 'RoleBinding',
-    says: 'lets somebody read the Secrets of its namespace',
-    because: 'who runs there trusts them to be kept',
-    instead: 'name the Secrets (resourceNames)',
-    at: 'subjects',
+    subject: 'RoleBinding',
+    description: 'A RoleBinding grants read access to all Secrets in its namespace.',
+    why: 'The subject can read the credentials of every workload in the namespace.',
+    fix: 'Restrict the rule with resourceNames.',
+    field: 'subjects',
     isOptional: true,
-    finds: (binding, around) =>
-      isEverywhere(binding)
-        ? []
-        : granted(binding, around, (rules) => allows(rules, 'get', 'secrets') || allows(rules, 'list', 'secrets')),
+    check: grants('namespace', READ_SECRETS),
   },
-  'shells-of-namespace': {
-    of: 'RoleBinding',
-    says: 'lets somebody run commands in the Pods of its namespace',
-    because: 'there they may do whatever the Pod may',
-    instead: 'let them read logs and Events',
-    at: 'subjects',
+  'namespace-exec': {
+    formerName: 'shells-of-namespace',
+    subject: 'RoleBinding',
+    description: 'A RoleBinding allows running commands in all Pods of its namespace.',
+    why: 'A command in a Pod can use its ServiceAccount token and its mounted Secrets.',
+    fix: 'Grant read access to pods/log and events instead.',
+    field: 'subjects',
     isOptional: true,
-    finds: (binding, around) =>
-      isEverywhere(binding)
-        ? []
-        : granted(
-            binding,
-            around,
-            (rules) => allows(rules, 'create', 'pods/exec') || allows(rules, 'create', 'pods/attach'),
-          ),
+    check: grants('namespace', EXEC),
   },
   'creation-of-pods': {
-    of: 'RoleBinding',
-    says: 'lets somebody make Pods',
-    because: 'a Pod may use every Secret and every ServiceAccount of its namespace',
-    instead: 'keep namespaces small, and grant it only in those',
-    at: 'subjects',
+    subject: 'RoleBinding',
+    description: 'A binding allows creating Pods or workloads.',
+    why: 'A new Pod can mount any Secret and use any ServiceAccount of its namespace.',
+    fix: 'Grant it only in namespaces whose Secrets and ServiceAccounts the subject may use.',
+    field: 'subjects',
     isOptional: true,
-    finds: (binding, around) =>
-      granted(
-        binding,
-        around,
-        (rules) =>
-          allows(rules, 'create', 'pods') ||
-          allows(rules, 'create', 'deployments', 'apps') ||
-          allows(rules, 'create', 'jobs', 'batch'),
-      ),
+    check: grants('any', [
+      ['create', 'pods'],
+      ['create', 'deployments', 'apps'],
+      ['create', 'jobs', 'batch'],
+    ]),
   },
   'wildcard-in-rules': {
-    of: 'Role',
-    says: 'allows what nobody has thought of yet',
-    because: 'a star covers what later versions and add-ons bring',
-    instead: 'list what is needed',
-    at: 'rules',
+    subject: 'Role',
+    description: 'An RBAC rule uses the wildcard "*".',
+    why: 'A wildcard also covers the resources and verbs that later versions and add-ons introduce.',
+    fix: 'List the verbs, resources and API groups explicitly.',
+    field: 'rules',
     isOptional: true,
-    finds: ({ rules }) =>
-      rules?.some(({ verbs, resources = [], apiGroups = [] }) =>
-        [...verbs, ...resources, ...apiGroups].includes('*'),
-      ) && '*',
+    check: ({ rules }) => wildcards(rules ?? []),
   },
 }

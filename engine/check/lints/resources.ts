@@ -1,63 +1,68 @@
-/** What containers ask of their nodes, as it is when the defaults of their namespace are added. */
+/** Lints about resource requests and limits. They see containers after LimitRange defaults have been applied. */
 import type { Container } from '../../api/types.generated.ts'
-import type { Lints } from './lint.ts'
+import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
+import type { Context, Lints, Result } from './lint.ts'
 
-const asks = ({ resources = {} }: Container, of: 'requests' | 'limits', resource: string): boolean =>
-  resources[of]?.[resource] !== undefined
+/** Pod-level resources cover all containers. */
+const missing =
+  (list: 'requests' | 'limits', resource: string) =>
+  ({ name, resources }: Container, { pod }: Context): Result =>
+    (resources?.[list]?.[resource] ?? pod?.spec.resources?.[list]?.[resource]) === undefined &&
+    `container "${name}" does not set resources.${list}.${resource}`
 
 export const RESOURCES: Lints = {
   'no-cpu-request': {
-    of: 'Container',
-    says: 'does not say how much CPU it needs',
-    because: 'the scheduler takes it for nothing and fills the node',
-    instead: 'set resources.requests.cpu',
-    at: 'resources.requests',
+    subject: 'Container',
+    description: 'A container has no CPU request.',
+    why: 'The scheduler reserves no CPU for it, and it gets the smallest share when the node is busy.',
+    fix: 'Set resources.requests.cpu to its typical usage.',
+    field: 'resources.requests',
     isOptional: true,
-    finds: (container) => !asks(container, 'requests', 'cpu'),
+    check: missing('requests', 'cpu'),
   },
   'no-memory-request': {
-    of: 'Container',
-    says: 'does not say how much memory it needs',
-    because: 'the scheduler takes it for nothing, and when the node has none left it is the first to go',
-    instead: 'set resources.requests.memory',
-    at: 'resources.requests',
+    subject: 'Container',
+    description: 'A container has no memory request.',
+    why: 'The scheduler reserves no memory for it, and its Pod is among the first to be evicted under memory pressure.',
+    fix: 'Set resources.requests.memory to its typical usage.',
+    field: 'resources.requests',
     isOptional: true,
-    finds: (container) => !asks(container, 'requests', 'memory'),
+    check: missing('requests', 'memory'),
   },
   'no-memory-limit': {
-    of: 'Container',
-    says: 'may take all memory of its node',
-    because: 'a leak in it ends its neighbours',
-    instead: 'set resources.limits.memory',
-    at: 'resources.limits',
+    subject: 'Container',
+    description: 'A container has no memory limit.',
+    why: 'A memory leak can exhaust the node and get other Pods evicted or OOM-killed.',
+    fix: 'Set resources.limits.memory above its peak usage.',
+    field: 'resources.limits',
     isOptional: true,
-    finds: (container) => !asks(container, 'limits', 'memory'),
+    check: missing('limits', 'memory'),
   },
   'no-cpu-limit': {
-    of: 'Container',
-    says: 'may take all CPU that its node has to spare',
-    because: 'how fast it is depends on its neighbours',
-    instead: 'set resources.limits.cpu',
-    at: 'resources.limits',
+    subject: 'Container',
+    description: 'A container has no CPU limit.',
+    why: 'It can use all idle CPU of the node, so its performance depends on the other Pods there.',
+    fix: 'Set resources.limits.cpu if predictable performance matters more than bursts.',
+    field: 'resources.limits',
     isOptional: true,
-    finds: (container) => !asks(container, 'limits', 'cpu'),
+    check: missing('limits', 'cpu'),
   },
   'no-storage-limit': {
-    of: 'Container',
-    says: 'may fill the disk of its node',
-    because: 'then the kubelet evicts Pods there, and not only this one',
-    instead: 'set resources.limits.ephemeral-storage',
-    at: 'resources.limits',
+    subject: 'Container',
+    description: 'A container has no ephemeral storage limit.',
+    why: "It can fill the node's disk, and the kubelet then evicts Pods because of disk pressure.",
+    fix: 'Set resources.limits.ephemeral-storage.',
+    field: 'resources.limits',
     isOptional: true,
-    finds: (container) => !asks(container, 'limits', 'ephemeral-storage'),
+    check: missing('limits', 'ephemeral-storage'),
   },
   'not-guaranteed': {
-    of: 'Pod',
-    says: 'is not sure of what it needs',
-    because: 'it gets more than it requests only while others leave it',
-    instead: 'set limits that are the same as the requests, for CPU and memory',
-    at: 'spec',
+    subject: 'Pod',
+    description: 'A Pod is not in the Guaranteed QoS class.',
+    why: 'Under node pressure, the kubelet first evicts Pods that use more than they request.',
+    fix: 'Set CPU and memory limits equal to the requests in every container.',
+    field: 'spec',
     isOptional: true,
-    finds: ({ status }) => status?.qosClass !== undefined && status.qosClass !== 'Guaranteed' && status.qosClass,
+    check: (pod) => qualityOfService(pod) !== 'Guaranteed' && `the Pod has the QoS class ${qualityOfService(pod)}`,
   },
 }

@@ -1,6 +1,5 @@
-/** What a container may do to its node and its neighbours, when somebody has broken into it. */
-
-import type { Container, HostPathVolumeSource, Pod } from '../../api/types.generated.ts'
+/** Lints about what a compromised container can do to its node and to other Pods. */
+import type { Container, Pod } from '../../api/types.generated.ts'
 import {
   appArmorProfile,
   type Check,
@@ -10,233 +9,283 @@ import {
 } from '../../apiserver/admission/pod-security/baseline.ts'
 import { seccomp } from '../../apiserver/admission/pod-security/restricted.ts'
 import { violationsOf } from '../../apiserver/admission/pod-security/standards.ts'
-import type { Lints } from './lint.ts'
+import type { Context, Lints, Result } from './lint.ts'
+import { isStandIn } from './stand-ins.ts'
+import { joinNames } from './wording.ts'
 
-/** Capabilities with which one gets out of a container. */
+/** Capabilities that allow a container escape. */
 const DANGEROUS = ['ALL', 'BPF', 'DAC_READ_SEARCH', 'SYS_ADMIN', 'SYS_BOOT', 'SYS_MODULE', 'SYS_PTRACE', 'SYS_RAWIO']
 
-/** Runtimes read `Cap_net_raw`, too. */
-const capabilities = (names: readonly string[] = []): readonly string[] =>
-  names.map((name) => name.toUpperCase().replace(/^CAP_/, ''))
+/** Container runtimes also accept spellings such as `cap_net_raw`. */
+const normalizeCapability = (name: string): string => name.toUpperCase().replace(/^CAP_/, '')
 
-const NAMESPACES = ['hostNetwork', 'hostPID', 'hostIPC'] as const
+const HOST_NAMESPACES = ['hostNetwork', 'hostPID', 'hostIPC'] as const
 
-/** Directories with keys of the node, of the cluster, or of other Pods in them. */
-const SECRET_PLACES =
+/** Directories that contain credentials of the node, the cluster or other Pods. */
+const SENSITIVE_PATH =
   /^\/(?:etc(?:\/kubernetes.*)?|root|home|proc|var|var\/lib|var\/lib\/(?:kubelet|etcd)(?:\/pods)?|var\/run|run)?\/?$/
 
 const RUNTIME_SOCKET = /\/(?:docker|containerd|crio|cri-dockerd|podman)\.sock$/
 
-const pathsOf = ({ spec }: Pod, isMeant: (path: string) => boolean): readonly string[] =>
-  (spec.volumes ?? []).flatMap(({ hostPath }) =>
-    hostPath && isMeant((hostPath as HostPathVolumeSource).path) ? [hostPath.path] : [],
-  )
+const hostPaths =
+  (pattern: RegExp, noun: string) =>
+  ({ spec }: Pod): Result =>
+    (spec.volumes ?? []).flatMap(({ name, hostPath }) =>
+      hostPath && pattern.test(hostPath.path)
+        ? [{ message: `volume "${name}" mounts ${noun} "${hostPath.path}"`, value: hostPath.path }]
+        : [],
+    )
 
-/** What the standards for Pods have against it. */
-const objections = (pod: Pod, ...checks: readonly Check[]): readonly string[] =>
-  checks.flatMap((check) => check(pod)?.detail ?? [])
+const violations =
+  (summary: string, ...checks: readonly Check[]) =>
+  (pod: Pod): Result =>
+    checks.flatMap((check) => check(pod)?.detail ?? []).map((detail) => ({ message: `${summary}: ${detail}` }))
 
-/** As whom it runs in the cluster, or would; undefined when only its image knows. */
-function userOf({ name, securityContext }: Container, { spec, status }: Pod): number | undefined {
-  const running = status?.containerStatuses?.find((one) => one.name === name)?.user?.linux?.uid
-  const { runAsUser, runAsNonRoot } = { ...spec.securityContext, ...securityContext }
-  return running ?? runAsUser ?? (runAsNonRoot ? undefined : 0)
+const CONFINED_SELINUX_TYPES = ['container_t', 'container_init_t', 'container_kvm_t', 'container_engine_t']
+
+/** The user ID from the security context or from a modelled image. Undefined if only the real image determines it. */
+function userIdOf(container: Container, { inventory, pod }: Context): number | undefined {
+  const configured = container.securityContext?.runAsUser ?? pod?.spec.securityContext?.runAsUser
+  if (configured !== undefined || !pod) return configured
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
+  const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name)
+  return status && !isStandIn(inventory.world, pod, container) ? status.user?.linux?.uid : undefined
 }
 
-/** Containers that run as somebody like this. */
-const runningAs = (pod: Pod, isMeant: (user: number) => boolean): readonly string[] =>
-  pod.spec.containers.filter((one) => isMeant(userOf(one, pod) ?? OWN_USERS)).map(({ name }) => name)
+function runsAsRoot(container: Container, context: Context): Result {
+  const userId = userIdOf(container, context)
+  if (userId !== undefined) return userId === 0 && `container "${container.name}" runs as root (UID 0)`
+  const isNonRoot = container.securityContext?.runAsNonRoot ?? context.pod?.spec.securityContext?.runAsNonRoot
+  return (
+    !isNonRoot && `container "${container.name}" may run as root, because it sets neither runAsNonRoot nor runAsUser`
+  )
+}
 
-/** Nodes have no users from here on. */
-const OWN_USERS = 10_000
+/** Accounts on nodes normally have lower IDs. */
+const FIRST_SAFE_USER_ID = 10_000
 
-/** One that runs shows what it was given, whoever decided about it. */
-const hasToken = ({ spec, status }: Pod): boolean =>
+function lowUserId(container: Container, context: Context): Result {
+  const userId = userIdOf(container, context) ?? 0
+  return (
+    userId > 0 &&
+    userId < FIRST_SAFE_USER_ID &&
+    context.pod?.spec.hostUsers !== false &&
+    `container "${container.name}" runs as UID ${userId}, which an account on the node may also have`
+  )
+}
+
+/** A real Pod has been through admission, which adds the token volume. */
+const mountsToken = ({ spec, status }: Pod): boolean =>
   status
     ? (spec.volumes ?? []).some(({ projected }) => projected?.sources?.some((one) => one.serviceAccountToken))
     : spec.automountServiceAccountToken !== false
 
 export const SECURITY: Lints = {
   'privileged-container': {
-    of: 'Container',
-    says: 'is privileged',
-    because: 'whoever breaks into it has the node',
-    instead: 'add the one capability that it needs (securityContext.capabilities.add)',
-    at: 'securityContext.privileged',
-    finds: ({ securityContext }) => securityContext?.privileged,
+    subject: 'Container',
+    description: 'A container is privileged.',
+    why: 'A privileged container has all capabilities and devices, so compromising it compromises the node.',
+    fix: 'Remove securityContext.privileged, and add only the required capabilities.',
+    field: 'securityContext.privileged',
+    check: ({ name, securityContext }) => securityContext?.privileged && `container "${name}" runs in privileged mode`,
   },
   'dangerous-capability': {
-    of: 'Container',
-    says: 'has a capability with which one gets out of it',
-    because: 'whoever breaks into it has the node',
-    instead: 'find out which call needs it, and whether a smaller one will do',
-    at: 'securityContext.capabilities.add',
-    finds: ({ securityContext }) =>
-      securityContext?.capabilities?.add?.filter((name) => DANGEROUS.includes(capabilities([name])[0]!)),
+    subject: 'Container',
+    description: 'A container adds a capability that allows a container escape.',
+    why: 'An attacker who compromises the container can use the capability to take over the node.',
+    fix: 'Remove it from securityContext.capabilities.add, or use a narrower capability.',
+    field: 'securityContext.capabilities.add',
+    check: ({ name, securityContext }) =>
+      securityContext?.capabilities?.add
+        ?.filter((capability) => DANGEROUS.includes(normalizeCapability(capability)))
+        .map((value) => ({ message: `container "${name}" adds the capability ${value}`, value })),
   },
   'host-namespace': {
-    of: 'Pod',
-    says: 'shares a namespace of its node',
-    because: 'it sees, and may disturb, what runs there',
-    instead: 'leave it out, or open single ports with a Service',
-    at: 'spec',
-    finds: ({ spec }) => NAMESPACES.filter((name) => spec[name]),
+    subject: 'Pod',
+    description: "A Pod shares the node's network, PID or IPC namespace.",
+    why: "Its containers can observe and interfere with the node's processes or traffic.",
+    fix: 'Remove the field unless the Pod is a node agent. Use a Service to expose ports.',
+    field: 'spec',
+    check: ({ spec }) => {
+      const fields = HOST_NAMESPACES.filter((field) => spec[field])
+      const shared = fields.length > 1 ? 'namespaces' : 'a namespace'
+      const message = `the Pod sets ${joinNames(fields)}, so it shares ${shared} with its node`
+      return fields.length > 0 && { message, value: fields[0] }
+    },
   },
   'runtime-socket': {
-    of: 'Pod',
-    says: 'may talk to the container runtime of its node',
-    because: 'whoever may start containers there has the node, and no policy hears of it',
-    instead: 'ask the API server for what it wants to know',
-    at: 'spec.volumes',
-    finds: (pod) => pathsOf(pod, (path) => RUNTIME_SOCKET.test(path)),
+    subject: 'Pod',
+    description: 'A Pod mounts the socket of the container runtime.',
+    why: 'The socket allows starting privileged containers on the node, bypassing admission control.',
+    fix: 'Remove the volume. Query the Kubernetes API instead, or use a daemonless image builder.',
+    field: 'spec.volumes',
+    check: hostPaths(RUNTIME_SOCKET, 'the container runtime socket'),
   },
-  'secret-host-path': {
-    of: 'Pod',
-    says: 'sees a directory of its node in which there are keys',
-    because: 'with those of the kubelet it may read the Secrets of all Pods there',
-    instead: 'mount only the file or folder that it needs, with readOnly: true',
-    at: 'spec.volumes',
-    finds: (pod) => pathsOf(pod, (path) => SECRET_PLACES.test(path)),
+  'sensitive-host-path': {
+    formerName: 'secret-host-path',
+    subject: 'Pod',
+    description: 'A Pod mounts a host directory that contains credentials.',
+    why: "It can expose the kubelet's credentials and the Secrets of other Pods on the node.",
+    fix: 'Mount only the required file or subdirectory, with readOnly: true.',
+    field: 'spec.volumes',
+    check: hostPaths(SENSITIVE_PATH, 'the sensitive host path'),
   },
   'unconfined-container': {
-    of: 'Pod',
-    says: 'is without a protection that every container has',
-    because: 'a fault of the kernel is enough to get out of it',
-    instead: 'leave the profile to the runtime',
-    at: 'spec.securityContext',
-    finds: (pod) =>
-      objections(
-        pod,
-        unconfined,
-        appArmorProfile,
-        seLinuxOptions('container_t', 'container_init_t', 'container_kvm_t', 'container_engine_t'),
-      ),
+    subject: 'Pod',
+    description: 'A Pod disables seccomp, AppArmor or SELinux confinement.',
+    why: 'Without confinement, a kernel vulnerability is easier to exploit for a container escape.',
+    fix: 'Use the RuntimeDefault profile, and remove custom SELinux options.',
+    field: 'spec.securityContext',
+    check: violations(
+      'the Pod weakens its confinement',
+      unconfined,
+      appArmorProfile,
+      seLinuxOptions(...CONFINED_SELINUX_TYPES),
+    ),
   },
   'unmasked-proc': {
-    of: 'Container',
-    says: 'sees all of /proc',
-    because: 'parts of it change the kernel of the node',
-    instead: 'leave procMount out, or give the Pod users of its own (hostUsers: false)',
-    at: 'securityContext.procMount',
-    finds: ({ securityContext }) => securityContext?.procMount === 'Unmasked',
+    subject: 'Container',
+    description: 'A container has an unmasked /proc.',
+    why: 'The paths that are normally masked expose information about the kernel and its settings.',
+    fix: 'Remove securityContext.procMount unless the container runs nested containers.',
+    field: 'securityContext.procMount',
+    check: ({ name, securityContext }) =>
+      securityContext?.procMount === 'Unmasked' && `container "${name}" sets procMount: Unmasked`,
   },
   'host-process': {
-    of: 'Pod',
-    says: 'runs as a process of its Windows node',
-    because: 'whoever breaks into it has the node',
-    instead: 'run it in a container',
-    at: 'spec.securityContext.windowsOptions',
-    finds: (pod) => objections(pod, hostProcess),
+    subject: 'Pod',
+    description: 'A Pod runs Windows HostProcess containers.',
+    why: 'HostProcess containers run directly on the node, so compromising one compromises the node.',
+    fix: 'Remove securityContext.windowsOptions.hostProcess unless the Pod is a node agent.',
+    field: 'spec.securityContext.windowsOptions',
+    check: (pod) => hostProcess(pod) && 'the Pod sets windowsOptions.hostProcess, so it runs directly on its node',
   },
   'root-user': {
-    of: 'Pod',
-    says: 'runs as root',
-    because: 'a way out of the container is a way to the root of the node',
-    instead: 'set securityContext.runAsUser, or take an image that runs as somebody else',
-    at: 'spec.containers',
+    subject: 'Container',
+    description: 'A container runs as root, or nothing prevents it from doing so.',
+    why: 'A process that escapes from the container is root on the node.',
+    fix: 'Set securityContext.runAsNonRoot: true and a non-zero runAsUser.',
+    field: 'securityContext',
     isOptional: true,
-    finds: (pod) => runningAs(pod, (user) => user === 0),
+    check: runsAsRoot,
   },
-  'user-of-node': {
-    of: 'Pod',
-    says: 'runs as a user that its node may have, too',
-    because: 'whoever gets out of the container is that user there',
-    instead: 'set securityContext.runAsUser to 10000 or more',
-    at: 'spec.containers',
+  'low-user-id': {
+    formerName: 'user-of-node',
+    subject: 'Container',
+    description: 'A container runs with a user ID below 10000.',
+    why: "A process that escapes from the container has the permissions of the node's account with that ID.",
+    fix: 'Set securityContext.runAsUser to 10000 or higher.',
+    field: 'securityContext',
     isOptional: true,
-    finds: (pod) => runningAs(pod, (user) => user > 0 && user < OWN_USERS),
+    check: lowUserId,
   },
   'privilege-escalation': {
-    of: 'Container',
-    says: 'may get more privileges than it started with',
-    because: 'one forgotten setuid program makes anybody root',
-    instead: 'set securityContext.allowPrivilegeEscalation: false',
-    at: 'securityContext',
+    subject: 'Container',
+    description: 'A container allows privilege escalation.',
+    why: 'A setuid binary in the image can give any process root privileges.',
+    fix: 'Set securityContext.allowPrivilegeEscalation: false.',
+    field: 'securityContext',
     isOptional: true,
-    finds: ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false,
+    check: ({ name, securityContext }) =>
+      securityContext?.allowPrivilegeEscalation !== false &&
+      `container "${name}" does not set allowPrivilegeEscalation to false`,
   },
-  'idle-capabilities': {
-    of: 'Container',
-    says: 'keeps capabilities that few programs need',
-    because: 'with NET_RAW, for one, it may pretend to be its neighbour',
-    instead: 'set securityContext.capabilities.drop: [ALL]',
-    at: 'securityContext.capabilities',
+  'capabilities-not-dropped': {
+    formerName: 'idle-capabilities',
+    subject: 'Container',
+    description: 'A container keeps the default Linux capabilities.',
+    why: 'Few applications need them, and NET_RAW, for example, allows spoofing traffic.',
+    fix: 'Set securityContext.capabilities.drop: [ALL], and add back only what is required.',
+    field: 'securityContext.capabilities',
     isOptional: true,
-    finds: ({ securityContext }) => !capabilities(securityContext?.capabilities?.drop).includes('ALL'),
+    check: ({ name, securityContext }) =>
+      !securityContext?.capabilities?.drop?.map(normalizeCapability).includes('ALL') &&
+      `container "${name}" does not drop all capabilities`,
   },
   'writable-root': {
-    of: 'Container',
-    says: 'may change its own files',
-    because: 'whoever breaks in can leave programs there',
-    instead: 'set securityContext.readOnlyRootFilesystem: true, and mount an emptyDir where it writes',
-    at: 'securityContext',
+    subject: 'Container',
+    description: 'A container has a writable root filesystem.',
+    why: 'An attacker can modify the application or install tools in the container.',
+    fix: 'Set securityContext.readOnlyRootFilesystem: true, and mount an emptyDir where the application writes.',
+    field: 'securityContext',
     isOptional: true,
-    finds: ({ securityContext }) => !securityContext?.readOnlyRootFilesystem,
+    check: ({ name, securityContext }) =>
+      !securityContext?.readOnlyRootFilesystem && `container "${name}" has a writable root filesystem`,
   },
   'no-seccomp-profile': {
-    of: 'Pod',
-    says: 'may make any call to the kernel',
-    because: 'most faults of the kernel are in calls that no container needs',
-    instead: 'set securityContext.seccompProfile: {type: RuntimeDefault}',
-    at: 'spec.securityContext',
+    subject: 'Pod',
+    description: 'A Pod has no seccomp profile.',
+    why: 'Unless the kubelet applies a default profile, its containers can make any system call.',
+    fix: 'Set securityContext.seccompProfile.type: RuntimeDefault.',
+    field: 'spec.securityContext',
     isOptional: true,
-    finds: (pod) => seccomp(pod) !== undefined,
+    check: violations('not every container has a seccomp profile', seccomp),
   },
   'host-path': {
-    of: 'Pod',
-    says: 'uses a directory of its node',
-    because: 'on another node it finds something else',
-    instead: 'claim a volume (persistentVolumeClaim)',
-    at: 'spec.volumes',
+    subject: 'Pod',
+    description: 'A Pod uses a hostPath volume.',
+    why: "The data stays behind when the Pod moves to another node, and the Pod can access the node's files.",
+    fix: 'Use a PersistentVolumeClaim or an emptyDir.',
+    field: 'spec.volumes',
     isOptional: true,
-    finds: (pod) => pathsOf(pod, () => true),
+    check: hostPaths(/^/, 'the host path'),
   },
   'host-port': {
-    of: 'Container',
-    says: 'takes a port of its node',
-    because: 'no second one fits there, and no policy guards the port',
-    instead: 'open it with a Service',
-    at: 'ports',
+    subject: 'Container',
+    description: 'A container binds a host port.',
+    why: 'Only one such Pod fits on each node, and the port is exposed on the address of the node.',
+    fix: 'Remove hostPort and expose the port with a Service.',
+    field: 'ports',
     isOptional: true,
-    finds: ({ ports }) => ports?.flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : [])),
+    check: ({ name, ports }) =>
+      ports?.flatMap(({ hostPort }) =>
+        hostPort ? [{ message: `container "${name}" binds hostPort ${hostPort}`, value: `${hostPort}` }] : [],
+      ),
   },
   'ssh-port': {
-    of: 'Container',
-    says: 'lets people log in',
-    because: 'nobody sees who was there, and what was changed is gone with the Pod',
-    instead: 'use kubectl exec or kubectl debug',
-    at: 'ports',
+    subject: 'Container',
+    description: 'A container exposes the SSH port.',
+    why: 'SSH sessions bypass RBAC and the audit log.',
+    fix: 'Use kubectl exec or kubectl debug instead.',
+    field: 'ports',
     isOptional: true,
-    finds: ({ ports }) => ports?.some(({ containerPort }) => containerPort === 22) && '22',
+    check: ({ name, ports }) =>
+      ports?.some(({ containerPort }) => containerPort === 22) && {
+        message: `container "${name}" exposes port 22 (SSH)`,
+        value: '22',
+      },
   },
   'mounted-token': {
-    of: 'Pod',
-    says: 'carries a password for the API server',
-    because: 'whoever breaks in may do with it what its ServiceAccount may',
-    instead: 'set automountServiceAccountToken: false where nothing asks the API server',
-    at: 'spec',
+    subject: 'Pod',
+    description: 'A Pod mounts a ServiceAccount token.',
+    why: 'An attacker who compromises a container gets the permissions of the ServiceAccount.',
+    fix: 'Set automountServiceAccountToken: false if the Pod does not call the Kubernetes API.',
+    field: 'spec',
     isOptional: true,
-    finds: hasToken,
+    check: (pod) =>
+      mountsToken(pod) && `the Pod mounts a token of ServiceAccount "${pod.spec.serviceAccountName ?? 'default'}"`,
   },
   'default-account': {
-    of: 'Pod',
-    says: 'shares its ServiceAccount with all that name none',
-    because: 'what one of them is granted, all may do',
-    instead: 'give it one of its own (serviceAccountName)',
-    at: 'spec.serviceAccountName',
+    subject: 'Pod',
+    description: 'A Pod uses the "default" ServiceAccount.',
+    why: 'Permissions granted to that account apply to every Pod in the namespace that names no other.',
+    fix: 'Create a ServiceAccount for the workload and set serviceAccountName.',
+    field: 'spec.serviceAccountName',
     isOptional: true,
-    finds: ({ spec }) => (spec.serviceAccountName ?? 'default') === 'default',
+    check: ({ spec }) =>
+      (spec.serviceAccountName ?? 'default') === 'default' && 'the Pod uses the "default" ServiceAccount',
   },
   'not-restricted': {
-    of: 'Pod',
-    says: 'would not be let into a namespace that enforces the restricted standard',
-    because: 'that is what Kubernetes recommends for whatever needs no more',
-    instead: 'set what it asks for',
-    at: 'spec',
+    subject: 'Pod',
+    description: 'A Pod violates the "restricted" Pod Security Standard.',
+    why: 'A namespace that enforces this level rejects the Pod.',
+    fix: 'Change the fields that the finding lists.',
+    field: 'spec',
     isOptional: true,
-    finds: (pod) =>
-      violationsOf({ level: 'restricted', version: 'latest' }, pod)
-        .map(({ reason }) => reason)
-        .join(', '),
+    check: (pod) => {
+      const found = violationsOf({ level: 'restricted', version: 'latest' }, pod)
+      const message = `the Pod violates the "restricted" Pod Security Standard: ${found.map(({ reason }) => reason).join(', ')}`
+      return found.length > 0 && { message, details: found.flatMap(({ detail }) => detail || []) }
+    },
   },
 }

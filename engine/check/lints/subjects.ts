@@ -1,64 +1,71 @@
-/** Takes manifests apart into what lints look at, each part with its place. */
-import { type KubeObject, keyFor } from '../../api/object.ts'
-import { resourceNameOf } from '../../api/schema-table.ts'
+/** Splits the applied manifests into the subjects that lints inspect. */
+import type { KubeObject } from '../../api/object.ts'
+import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { getObject } from '../../etcd/store.ts'
 import { treeAt } from '../../std/tree.ts'
 import type { Applied } from '../manifests/apply.ts'
-import type { Scene, Subjects } from './lint.ts'
-import { isWorkload, podsMadeBy } from './questions.ts'
+import { podFromTemplate, podsOwnedBy, templatePathOf } from './pods.ts'
+import { type Scene, storedObject } from './scene.ts'
 
-export interface Subject<Kind extends keyof Subjects = keyof Subjects> {
-  readonly of: Kind
-  readonly what: Subjects[Kind]
-  readonly object: KubeObject
+/** An applied manifest with its current state. */
+export interface Entry {
   readonly applied: Applied
-  /** Where it stands in its manifest. */
+  readonly object: KubeObject
+  readonly pod: Pod | undefined
+}
+
+export interface Subject {
+  /** A key of `Subjects`, or a kind that no lint inspects. */
+  readonly kind: string
+  readonly value: unknown
+  /** Its path in the manifest. */
   readonly path: readonly string[]
 }
 
-/** Where kinds keep the template of their Pods. */
-const TEMPLATES = [['spec', 'jobTemplate', 'spec', 'template'], ['spec', 'template'], ['template'], []] as const
+export const isBuiltIn = ({ apiVersion, kind }: KubeObject): boolean => kindOfObject(apiVersion, kind) !== undefined
 
-const podPath = (object: KubeObject): readonly string[] | undefined =>
-  TEMPLATES.find((path) => treeAt(object, ...path, 'spec', 'containers') !== undefined)
+export const isWorkload = (object: KubeObject): boolean =>
+  ['Deployment', 'ReplicaSet', 'StatefulSet'].includes(object.kind) && isBuiltIn(object)
 
-function podSubjects({ world }: Scene, applied: Applied, object: KubeObject): readonly Subject[] {
-  const path = podPath(object)
-  if (!path) return []
-  const template = treeAt(object, ...path) as unknown as Pod
-  const { name, namespace = '' } = object.metadata
-  const [pod = { ...template, metadata: { ...template.metadata, name, namespace } }] = podsMadeBy(world, object)
+/** The template of a custom resource may hold anything. */
+const hasNamedContainers = (object: KubeObject, path: readonly string[]): boolean =>
+  ['containers', 'initContainers'].every((list) => {
+    const containers = treeAt(object, ...path, 'spec', list) ?? []
+    return Array.isArray(containers) && containers.every((one) => typeof one?.name === 'string')
+  })
+
+function podOf({ world, isStatic }: Scene, object: KubeObject): Pod | undefined {
+  const path = templatePathOf(object)
+  if (!path || !hasNamedContainers(object, path)) return undefined
+  if (path.length === 0) return object as Pod
+  return (isStatic ? undefined : podsOwnedBy(world, object)[0]) ?? podFromTemplate(world, object, path)
+}
+
+export const entriesOf = (scene: Scene): readonly Entry[] =>
+  scene.applied.flatMap((applied) => {
+    const { namespace, name } = applied.object.metadata
+    const object = storedObject(scene.world, resourceNameOf(applied.served), namespace, name)
+    return object ? [{ applied, object, pod: podOf(scene, object) }] : []
+  })
+
+function podSubjects(pod: Pod, path: readonly string[]): readonly Subject[] {
   const containers = (['initContainers', 'containers'] as const).flatMap((list) =>
     (pod.spec[list] ?? []).map(
-      (what: Container, index): Subject => ({
-        of: 'Container',
-        what,
-        object,
-        applied,
-        path: [...path, 'spec', list, String(index)],
-      }),
+      (value: Container, index): Subject => ({ kind: 'Container', value, path: [...path, 'spec', list, `${index}`] }),
     ),
   )
-  return [{ of: 'Pod', what: pod, object, applied, path }, ...containers]
+  return [{ kind: 'Pod', value: pod, path }, ...containers]
 }
 
-/** What kinds do not differ in for those who look. */
-const VARIANT = /^(?:Cluster(?=Role)|Mutating|Validating)/
+/** Lints treat ClusterRole like Role, and both kinds of webhook configuration alike. */
+const VARIANT_PREFIX = /^(?:Cluster(?=Role)|Mutating|Validating)/
 
-/** The object itself, as what lints call it. */
-function namesOf(object: KubeObject): readonly (keyof Subjects)[] {
-  const { kind } = object
-  const name = kind.replace(VARIANT, '') as keyof Subjects
-  return kind === 'Pod' ? [] : isWorkload(object) ? [name, 'Workload'] : [name]
+function subjectKindsOf(object: KubeObject): readonly string[] {
+  if (object.kind === 'Pod' || !isBuiltIn(object)) return []
+  return isWorkload(object) ? [object.kind, 'Workload'] : [object.kind.replace(VARIANT_PREFIX, '')]
 }
 
-/** All there is to look at, as the cluster has it now. */
-export const subjectsOf = (scene: Scene): readonly Subject[] =>
-  scene.applied.flatMap((applied): readonly Subject[] => {
-    const { namespace, name } = applied.object.metadata
-    const object = getObject(scene.world.server.store, resourceNameOf(applied.served), keyFor(namespace, name))
-    if (!object) return []
-    const whole = namesOf(object).map((of): Subject => ({ of, what: object as never, object, applied, path: [] }))
-    return [...whole, ...podSubjects(scene, applied, object)]
-  })
+export const subjectsOf = ({ object, pod }: Entry): readonly Subject[] => [
+  ...subjectKindsOf(object).map((kind) => ({ kind, value: object, path: [] })),
+  ...(pod ? podSubjects(pod, templatePathOf(object) ?? []) : []),
+]

@@ -11,7 +11,7 @@ export interface Place {
 
 export interface Finding {
   readonly severity: Severity
-  /** The name of the lint that found it, if one did. */
+  /** The name of the lint that found it, if one did. For a renamed lint this is the former name, and `rule` is the current one. */
   readonly lint?: string
   /** The kind of problem, if no lint found it: `invalid-manifest`, `not-ready`, `scenario/drain`. */
   readonly rule?: string
@@ -27,9 +27,9 @@ export interface Finding {
   readonly fix?: string
 }
 
-/** `Deployment default/web: is paused [idle-rollout]` */
-export const headline = ({ object, message, lint }: Finding): string =>
-  `${object ? `${object}: ` : ''}${message}${lint ? ` [${lint}]` : ''}`
+/** `Deployment default/web: it runs only one replica [single-replica]` */
+export const headline = ({ object, message, lint, rule }: Finding): string =>
+  `${object ? `${object}: ` : ''}${message}${lint ? ` [${rule ?? lint}]` : ''}`
 
 export const placeText = ({ file, line, column }: Place): string => `${file}:${line}:${column}`
 

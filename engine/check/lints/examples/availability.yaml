@@ -4,7 +4,7 @@ kind: PodDisruptionBudget
 metadata: {name: web}
 spec:
   selector: {matchLabels: {app: web}}
-  minAvailable: 2 # instead: minAvailable: 1
+  minAvailable: 2 # fix: minAvailable: 1
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -15,7 +15,7 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: 'nginx:1.27'}]}
-### blocked-drain-at-night
+### blocked-drain-at-min-replicas
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: web}
@@ -28,7 +28,7 @@ kind: HorizontalPodAutoscaler
 metadata: {name: web}
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
-  minReplicas: 2 # instead: minReplicas: 3
+  minReplicas: 2 # fix: minReplicas: 3
   maxReplicas: 9
 ---
 apiVersion: apps/v1
@@ -40,12 +40,12 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: 'nginx:1.27', resources: {requests: {cpu: 10m}}}]}
-### idle-budget
+### budget-selects-no-pods
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: web}
 spec:
-  selector: {matchLabels: {app: wbe}} # instead: selector: {matchLabels: {app: web}}
+  selector: {matchLabels: {app: wbe}} # fix: selector: {matchLabels: {app: web}}
   maxUnavailable: 1
 ---
 apiVersion: apps/v1
@@ -73,23 +73,23 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: web
-  labels: {app: web, part-of: shop} # instead: labels: {app: web}
+  labels: {app: web, part-of: shop} # fix: labels: {app: web}
 spec:
   containers: [{name: web, image: 'nginx:1.27'}]
-### sick-pods-stay
+### unhealthy-pod-eviction-policy
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: web}
 spec:
   selector: {matchLabels: {app: web}}
   maxUnavailable: 1
-  # instead: unhealthyPodEvictionPolicy: AlwaysAllow
+  # fix: unhealthyPodEvictionPolicy: AlwaysAllow
 ### no-budget
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: web}
 spec:
-  selector: {matchLabels: {app: db}} # instead: selector: {matchLabels: {app: web}}
+  selector: {matchLabels: {app: db}} # fix: selector: {matchLabels: {app: web}}
   maxUnavailable: 1
 ---
 apiVersion: apps/v1
@@ -106,7 +106,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
 spec:
-  # instead: replicas: 2
+  # fix: replicas: 2
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
@@ -116,7 +116,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
 spec:
-  replicas: 3 # instead:
+  replicas: 3 # fix:
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
@@ -128,30 +128,30 @@ metadata: {name: web}
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
   maxReplicas: 9
-### idle-autoscaler
+### fixed-size-autoscaler
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata: {name: web}
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
   minReplicas: 3
-  maxReplicas: 3 # instead: maxReplicas: 4
-### single-replica-at-night
+  maxReplicas: 3 # fix: maxReplicas: 4
+### single-min-replica
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata: {name: web}
 spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
-  # instead: minReplicas: 2
+  # fix: minReplicas: 2
   maxReplicas: 3
 ### stuck-rollout
-# Never two on one node: with one on each, a new one finds no place before an old one goes.
+# On three nodes, each node has a replica, so the anti-affinity leaves no node for the surge Pod.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
 spec:
   replicas: 3
-  # instead: strategy: {rollingUpdate: {maxUnavailable: 1}}
+  # fix: strategy: {rollingUpdate: {maxUnavailable: 1}}
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
@@ -161,7 +161,7 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
           - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
       containers: [{name: web, image: 'nginx:1.27'}]
-### pause-in-rollout
+### recreate-strategy
 apiVersion: v1
 kind: Service
 metadata: {name: web}
@@ -171,7 +171,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
 spec:
-  strategy: {type: Recreate} # instead: strategy: {type: RollingUpdate}
+  strategy: {type: Recreate} # fix: strategy: {type: RollingUpdate}
   selector: {matchLabels: {app: web}}
   template:
     metadata: {labels: {app: web}}
@@ -186,7 +186,7 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec:
-      nodeSelector: {kubernetes.io/hostname: node-1} # instead: nodeSelector: {kubernetes.io/os: linux}
+      nodeSelector: {kubernetes.io/hostname: node-1} # fix: nodeSelector: {kubernetes.io/os: linux}
       containers: [{name: web, image: 'nginx:1.27'}]
 ### no-spreading
 apiVersion: apps/v1
@@ -198,7 +198,7 @@ spec:
   template:
     metadata: {labels: {app: web}}
     spec:
-      # instead: topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]
+      # fix: topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]
       containers: [{name: web, image: 'nginx:1.27'}]
 ### shared-selector
 apiVersion: apps/v1
@@ -217,7 +217,7 @@ spec:
   selector: {matchLabels: {version: new}}
   template:
     metadata:
-      labels: {app: web, version: new} # instead: labels: {version: new}
+      labels: {app: web, version: new} # fix: labels: {version: new}
     spec: {containers: [{name: web, image: 'nginx:1.27'}]}
 ### no-priority
 apiVersion: scheduling.k8s.io/v1
@@ -229,5 +229,48 @@ apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
-  # instead: priorityClassName: shop
+  # fix: priorityClassName: shop
   containers: [{name: web, image: 'nginx:1.27'}]
+### missing-scale-target
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec:
+  maxReplicas: 9
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: wbe # fix: name: web
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: web
+        image: nginx:1.27
+### utilization-without-requests
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec:
+  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
+  maxReplicas: 9
+  metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 70}}}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: web
+        image: nginx:1.27
+        # fix: resources: {requests: {cpu: 100m}}

@@ -1,5 +1,5 @@
-### written-password
-# Where a password lies is no password.
+### password-in-env
+# A path to a password file is not reported.
 apiVersion: v1
 kind: Pod
 metadata: {name: db}
@@ -8,14 +8,14 @@ spec:
   - name: db
     image: redis:7
     env:
-    - {name: DB_PASSWORD, value: hunter2} # instead: {name: DB_PASSWORD, value: /run/secrets/password}
+    - {name: DB_PASSWORD, value: hunter2} # fix: {name: DB_PASSWORD, value: /run/secrets/password}
 ### password-in-configmap
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: db}
 data:
   host: db
-  password: hunter2 # instead: user: web
+  password: hunter2 # fix: user: web
 ### secret-in-environment
 apiVersion: v1
 kind: Secret
@@ -29,7 +29,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    envFrom: [{secretRef: {name: db}}] # instead: volumeMounts: [{name: db, mountPath: /run/db}]
+    envFrom: [{secretRef: {name: db}}] # fix: volumeMounts: [{name: db, mountPath: /run/db}]
   volumes: [{name: db, secret: {secretName: db}}]
 ### missing-service
 apiVersion: v1
@@ -41,12 +41,12 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
 spec:
-  serviceName: database # instead: serviceName: db
+  serviceName: database # fix: serviceName: db
   selector: {matchLabels: {app: db}}
   template:
     metadata: {labels: {app: db}}
     spec: {containers: [{name: db, image: 'redis:7'}]}
-### locked-out-webhook
+### webhook-deadlock
 apiVersion: v1
 kind: Service
 metadata: {name: guard}
@@ -70,12 +70,12 @@ webhooks:
   sideEffects: None
   clientConfig: {service: {name: guard, namespace: default}}
   rules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: [pods]}]
-  # instead: namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [default]}]}
+  # fix: namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [default]}]}
 ### default-namespace
 apiVersion: v1
 kind: Pod
 metadata:
   name: web
-  # instead: namespace: shop
+  # fix: namespace: shop
 spec:
   containers: [{name: web, image: 'nginx:1.27'}]

@@ -5,7 +5,7 @@ metadata: {name: web}
 spec:
   containers:
   - name: web
-    image: nginx # instead: image: nginx:1.27
+    image: nginx # fix: image: nginx:1.27
 ### no-digest
 apiVersion: v1
 kind: Pod
@@ -13,8 +13,8 @@ metadata: {name: web}
 spec:
   containers:
   - name: web
-    image: nginx:1.27 # instead: image: nginx:1.27@sha256:0000000000000000000000000000000000000000000000000000000000000000
-### image-from-node
+    image: nginx:1.27 # fix: image: nginx:1.27@sha256:0000000000000000000000000000000000000000000000000000000000000000
+### pull-policy-not-always
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
@@ -22,4 +22,4 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    imagePullPolicy: IfNotPresent # instead: imagePullPolicy: Always
+    imagePullPolicy: IfNotPresent # fix: imagePullPolicy: Always

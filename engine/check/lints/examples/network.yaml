@@ -1,4 +1,4 @@
-### silent-port
+### closed-target-port
 apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
@@ -12,7 +12,7 @@ spec:
   selector: {app: web}
   ports:
   - port: 80
-    targetPort: 8080 # instead: targetPort: 80
+    targetPort: 8080 # fix: targetPort: 80
 ### unknown-port-name
 apiVersion: v1
 kind: Pod
@@ -30,16 +30,16 @@ spec:
   selector: {app: web}
   ports:
   - port: 80
-    targetPort: web # instead: targetPort: http
+    targetPort: web # fix: targetPort: http
 ### open-service
 apiVersion: v1
 kind: Service
 metadata: {name: web}
 spec:
-  type: NodePort # instead: type: ClusterIP
+  type: NodePort # fix: type: ClusterIP
   selector: {app: web}
   ports: [{port: 80}]
-### dead-end
+### missing-ingress-backend
 apiVersion: v1
 kind: Service
 metadata: {name: web}
@@ -52,8 +52,8 @@ spec:
   defaultBackend:
     service:
       name: web
-      port: {number: 8080} # instead: port: {number: 80}
-### taken-route
+      port: {number: 8080} # fix: port: {number: 80}
+### duplicate-ingress-route
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: shop}
@@ -67,7 +67,7 @@ kind: Ingress
 metadata: {name: web}
 spec:
   rules:
-  - host: shop.example # instead: host: web.example
+  - host: shop.example # fix: host: web.example
     http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}
 ### wrong-certificate
 # The certificate is for shop.example.
@@ -86,15 +86,15 @@ spec:
   defaultBackend: {service: {name: shop, port: {number: 80}}}
   tls:
   - secretName: shop
-    hosts: [web.example] # instead: hosts: [shop.example]
+    hosts: [web.example] # fix: hosts: [shop.example]
 ### no-certificate
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: shop}
 spec:
   defaultBackend: {service: {name: shop, port: {number: 80}}}
-  # instead: tls: [{secretName: shop, hosts: [shop.example]}]
-### idle-policy
+  # fix: tls: [{secretName: shop, hosts: [shop.example]}]
+### policy-selects-no-pods
 apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
@@ -106,8 +106,8 @@ kind: NetworkPolicy
 metadata: {name: web}
 spec:
   podSelector:
-    matchLabels: {app: wbe} # instead: matchLabels: {app: web}
-### forbidden-names
+    matchLabels: {app: wbe} # fix: matchLabels: {app: web}
+### blocked-dns
 apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
@@ -122,7 +122,7 @@ spec:
   policyTypes: [Egress]
   egress:
   - to: [{podSelector: {matchLabels: {app: db}}}]
-  # instead: - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+  # fix: - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
 ### unknown-peer
 apiVersion: v1
 kind: Pod
@@ -138,7 +138,7 @@ spec:
   ingress:
   - from:
     - podSelector:
-        matchLabels: {app: client} # instead: matchLabels: {app: web}
+        matchLabels: {app: client} # fix: matchLabels: {app: web}
 ### no-policy
 apiVersion: v1
 kind: Pod
@@ -151,4 +151,22 @@ kind: NetworkPolicy
 metadata: {name: web}
 spec:
   podSelector:
-    matchLabels: {app: db} # instead: matchLabels: {app: web}
+    matchLabels: {app: db} # fix: matchLabels: {app: web}
+### undeclared-target-port
+apiVersion: v1
+kind: Pod
+metadata: {name: web, labels: {app: web}}
+spec:
+  containers:
+  - name: web
+    image: example.com/web:1.4
+    ports: [{containerPort: 8080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec:
+  selector: {app: web}
+  ports:
+  - port: 80
+    # fix: targetPort: 8080

@@ -5,7 +5,7 @@ metadata: {name: operator}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: cluster-admin # instead: name: view
+  name: cluster-admin # fix: name: view
 subjects: [{kind: ServiceAccount, name: operator, namespace: default}]
 ### all-secrets
 apiVersion: rbac.authorization.k8s.io/v1
@@ -15,20 +15,20 @@ rules:
 - apiGroups: ['']
   resources: [pods, secrets]
   verbs: [get]
-  # instead: resourceNames: [web]
+  # fix: resourceNames: [web]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: reader}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: reader}
 subjects: [{kind: ServiceAccount, name: reader, namespace: default}]
-### all-shells
+### cluster-wide-exec
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: debugger}
 rules:
 - apiGroups: ['']
-  resources: [pods/exec] # instead: resources: [pods/log]
+  resources: [pods/exec] # fix: resources: [pods/log]
   verbs: [get, create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -36,7 +36,7 @@ kind: ClusterRoleBinding
 metadata: {name: debugger}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: debugger}
 subjects: [{kind: Group, apiGroup: rbac.authorization.k8s.io, name: support}]
-### own-promotion
+### rbac-escalation
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: helper}
@@ -44,7 +44,7 @@ rules:
 - apiGroups: ['']
   resources: [users]
   verbs: [impersonate]
-  # instead: resourceNames: [guest]
+  # fix: resourceNames: [guest]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -59,14 +59,14 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects:
 - kind: Group
   apiGroup: rbac.authorization.k8s.io
-  name: system:authenticated # instead: name: guests
+  name: system:authenticated # fix: name: guests
 ### missing-role
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: guests}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
-  kind: Role # instead: kind: ClusterRole
+  kind: Role # fix: kind: ClusterRole
   name: view
 subjects: [{kind: Group, apiGroup: rbac.authorization.k8s.io, name: guests}]
 ### unknown-resource
@@ -74,7 +74,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: operator}
 rules:
-- apiGroups: [''] # instead: apiGroups: ['', apps]
+- apiGroups: [''] # fix: apiGroups: ['', apps]
   resources: [pods, pods/log, deployments]
   verbs: [get]
 ### secrets-of-namespace
@@ -84,16 +84,16 @@ metadata: {name: guests}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: edit # instead: name: view
+  name: edit # fix: name: view
 subjects: [{kind: Group, apiGroup: rbac.authorization.k8s.io, name: guests}]
-### shells-of-namespace
+### namespace-exec
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: guests}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: edit # instead: name: view
+  name: edit # fix: name: view
 subjects: [{kind: Group, apiGroup: rbac.authorization.k8s.io, name: guests}]
 ### creation-of-pods
 apiVersion: rbac.authorization.k8s.io/v1
@@ -102,7 +102,7 @@ metadata: {name: runner}
 rules:
 - apiGroups: [batch]
   resources: [jobs]
-  verbs: [create] # instead: verbs: [get]
+  verbs: [create] # fix: verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -116,4 +116,4 @@ metadata: {name: operator}
 rules:
 - apiGroups: ['']
   resources: [pods]
-  verbs: ['*'] # instead: verbs: [get, list, watch]
+  verbs: ['*'] # fix: verbs: [get, list, watch]

@@ -6,9 +6,9 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    # instead: resources: {requests: {cpu: 100m}}
+    # fix: resources: {requests: {cpu: 100m}}
 ### no-memory-request
-# A limit is a request, where there is none.
+# The request defaults to the limit.
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
@@ -16,16 +16,16 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    # instead: resources: {limits: {memory: 64Mi}}
+    # fix: resources: {limits: {memory: 64Mi}}
 ### no-memory-limit
-# The namespace may set one.
+# A default from a LimitRange counts as a limit.
 apiVersion: v1
 kind: LimitRange
 metadata: {name: usual}
 spec:
   limits:
   - type: Container
-    default: {cpu: 100m} # instead: default: {memory: 64Mi}
+    default: {cpu: 100m} # fix: default: {memory: 64Mi}
 ---
 apiVersion: v1
 kind: Pod
@@ -40,7 +40,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    # instead: resources: {limits: {cpu: 100m}}
+    # fix: resources: {limits: {cpu: 100m}}
 ### no-storage-limit
 apiVersion: v1
 kind: Pod
@@ -49,7 +49,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    # instead: resources: {limits: {ephemeral-storage: 1Gi}}
+    # fix: resources: {limits: {ephemeral-storage: 1Gi}}
 ### not-guaranteed
 apiVersion: v1
 kind: Pod
@@ -59,4 +59,4 @@ spec:
   - name: web
     image: nginx:1.27
     resources:
-      limits: {cpu: 100m} # instead: limits: {cpu: 100m, memory: 64Mi}
+      limits: {cpu: 100m} # fix: limits: {cpu: 100m, memory: 64Mi}

@@ -6,7 +6,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    securityContext: {privileged: true} # instead: securityContext: {privileged: false}
+    securityContext: {privileged: true} # fix: securityContext: {privileged: false}
 ### dangerous-capability
 apiVersion: v1
 kind: Pod
@@ -16,13 +16,13 @@ spec:
   - name: web
     image: nginx:1.27
     securityContext:
-      capabilities: {add: [NET_BIND_SERVICE, SYS_ADMIN]} # instead: capabilities: {add: [NET_BIND_SERVICE]}
+      capabilities: {add: [NET_BIND_SERVICE, SYS_ADMIN]} # fix: capabilities: {add: [NET_BIND_SERVICE]}
 ### host-namespace
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
-  hostPID: true # instead: hostPID: false
+  hostPID: true # fix: hostPID: false
   containers: [{name: web, image: 'nginx:1.27'}]
 ### runtime-socket
 apiVersion: v1
@@ -32,8 +32,8 @@ spec:
   containers: [{name: web, image: 'nginx:1.27'}]
   volumes:
   - name: run
-    hostPath: {path: /run/containerd/containerd.sock} # instead: emptyDir: {}
-### secret-host-path
+    hostPath: {path: /run/containerd/containerd.sock} # fix: emptyDir: {}
+### sensitive-host-path
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
@@ -41,14 +41,14 @@ spec:
   containers: [{name: web, image: 'nginx:1.27'}]
   volumes:
   - name: etc
-    hostPath: {path: /etc} # instead: hostPath: {path: /var/log}
+    hostPath: {path: /etc} # fix: hostPath: {path: /var/log}
 ### unconfined-container
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
   securityContext:
-    seccompProfile: {type: Unconfined} # instead: seccompProfile: {type: RuntimeDefault}
+    seccompProfile: {type: Unconfined} # fix: seccompProfile: {type: RuntimeDefault}
   containers: [{name: web, image: 'nginx:1.27'}]
 ### unmasked-proc
 apiVersion: v1
@@ -59,7 +59,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    securityContext: {procMount: Unmasked} # instead: securityContext: {procMount: Default}
+    securityContext: {procMount: Unmasked} # fix: securityContext: {procMount: Default}
 ### host-process
 apiVersion: v1
 kind: Pod
@@ -67,7 +67,7 @@ metadata: {name: web}
 spec:
   hostNetwork: true
   securityContext:
-    windowsOptions: {hostProcess: true} # instead: windowsOptions: {runAsUserName: web}
+    windowsOptions: {hostProcess: true} # fix: windowsOptions: {runAsUserName: web}
   containers: [{name: web, image: 'nginx:1.27'}]
 ### root-user
 apiVersion: v1
@@ -78,13 +78,13 @@ spec:
   - name: web
     image: busybox:1.37
     command: [sleep, '1000']
-    # instead: securityContext: {runAsUser: 20000}
-### user-of-node
+    # fix: securityContext: {runAsUser: 20000}
+### low-user-id
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
-  securityContext: {runAsUser: 1000} # instead: securityContext: {runAsUser: 20000}
+  securityContext: {runAsUser: 1000} # fix: securityContext: {runAsUser: 20000}
   containers: [{name: web, image: 'busybox:1.37', command: [sleep, '1000']}]
 ### privilege-escalation
 apiVersion: v1
@@ -94,8 +94,8 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    # instead: securityContext: {allowPrivilegeEscalation: false}
-### idle-capabilities
+    # fix: securityContext: {allowPrivilegeEscalation: false}
+### capabilities-not-dropped
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
@@ -105,7 +105,7 @@ spec:
     image: busybox:1.37
     command: [sleep, '1000']
     securityContext:
-      capabilities: {drop: [NET_RAW]} # instead: capabilities: {drop: [ALL]}
+      capabilities: {drop: [NET_RAW]} # fix: capabilities: {drop: [ALL]}
 ### writable-root
 apiVersion: v1
 kind: Pod
@@ -115,13 +115,13 @@ spec:
   - name: web
     image: busybox:1.37
     command: [sleep, '1000']
-    # instead: securityContext: {readOnlyRootFilesystem: true}
+    # fix: securityContext: {readOnlyRootFilesystem: true}
 ### no-seccomp-profile
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
-  # instead: securityContext: {seccompProfile: {type: RuntimeDefault}}
+  # fix: securityContext: {seccompProfile: {type: RuntimeDefault}}
   containers: [{name: web, image: 'nginx:1.27'}]
 ### host-path
 apiVersion: v1
@@ -131,7 +131,7 @@ spec:
   containers: [{name: web, image: 'nginx:1.27'}]
   volumes:
   - name: logs
-    hostPath: {path: /var/log} # instead: emptyDir: {}
+    hostPath: {path: /var/log} # fix: emptyDir: {}
 ### host-port
 apiVersion: v1
 kind: Pod
@@ -140,7 +140,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    ports: [{containerPort: 80, hostPort: 8080}] # instead: ports: [{containerPort: 80}]
+    ports: [{containerPort: 80, hostPort: 8080}] # fix: ports: [{containerPort: 80}]
 ### ssh-port
 apiVersion: v1
 kind: Pod
@@ -149,13 +149,13 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    ports: [{containerPort: 22}] # instead: ports: [{containerPort: 80}]
+    ports: [{containerPort: 22}] # fix: ports: [{containerPort: 80}]
 ### mounted-token
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
-  automountServiceAccountToken: true # instead: automountServiceAccountToken: false
+  automountServiceAccountToken: true # fix: automountServiceAccountToken: false
   containers: [{name: web, image: 'nginx:1.27'}]
 ### default-account
 apiVersion: v1
@@ -166,7 +166,7 @@ apiVersion: v1
 kind: Pod
 metadata: {name: web}
 spec:
-  serviceAccountName: default # instead: serviceAccountName: web
+  serviceAccountName: default # fix: serviceAccountName: web
   containers: [{name: web, image: 'nginx:1.27'}]
 ### not-restricted
 apiVersion: v1
@@ -180,4 +180,4 @@ spec:
     command: [sleep, '1000']
     securityContext:
       capabilities: {drop: [ALL]}
-      # instead: allowPrivilegeEscalation: false
+      # fix: allowPrivilegeEscalation: false

@@ -6,7 +6,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    # instead: readinessProbe: {httpGet: {path: /, port: 80}}
+    # fix: readinessProbe: {httpGet: {path: /, port: 80}}
 ---
 apiVersion: v1
 kind: Service
@@ -20,7 +20,7 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    # instead: livenessProbe: {httpGet: {path: /, port: 80}}
+    # fix: livenessProbe: {httpGet: {path: /, port: 80}}
 ### same-probes
 apiVersion: v1
 kind: Pod
@@ -30,8 +30,8 @@ spec:
   - name: web
     image: nginx:1.27
     readinessProbe: {httpGet: {path: /, port: 80}}
-    livenessProbe: {httpGet: {path: /, port: 80}} # instead: livenessProbe: {tcpSocket: {port: 80}}
-### no-time-to-end
+    livenessProbe: {httpGet: {path: /, port: 80}} # fix: livenessProbe: {tcpSocket: {port: 80}}
+### prestop-exceeds-grace-period
 apiVersion: v1
 kind: Pod
 metadata: {name: web}
@@ -39,13 +39,13 @@ spec:
   containers:
   - name: web
     image: nginx:1.27
-    lifecycle: {preStop: {exec: {command: [sh, -c, sleep 30]}}} # instead: lifecycle: {preStop: {exec: {command: [sh, -c, sleep 10]}}}
+    lifecycle: {preStop: {exec: {command: [sh, -c, sleep 30]}}} # fix: lifecycle: {preStop: {exec: {command: [sh, -c, sleep 10]}}}
 ### bare-pod
 apiVersion: v1
-kind: Pod # instead: kind: PodTemplate
+kind: Pod # fix: kind: PodTemplate
 metadata: {name: web}
-spec: # instead: template: {spec: {containers: [{name: web, image: 'nginx:1.27'}]}}
-  containers: [{name: web, image: 'nginx:1.27'}] # instead:
+spec: # fix: template: {spec: {containers: [{name: web, image: 'nginx:1.27'}]}}
+  containers: [{name: web, image: 'nginx:1.27'}] # fix:
 ### failing-cronjob
 apiVersion: batch/v1
 kind: CronJob
@@ -60,14 +60,14 @@ spec:
           containers:
           - name: report
             image: busybox:1.37
-            command: [cat, /data/report] # instead: command: [echo, report]
+            command: [cat, /data/report] # fix: command: [echo, report]
 ### overlapping-runs
 apiVersion: batch/v1
 kind: CronJob
 metadata: {name: report}
 spec:
   schedule: 0 3 * * *
-  concurrencyPolicy: Allow # instead: concurrencyPolicy: Forbid
+  concurrencyPolicy: Allow # fix: concurrencyPolicy: Forbid
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: report, image: 'hello-world'}]}}}}
 ### no-starting-deadline
 apiVersion: batch/v1
@@ -75,12 +75,22 @@ kind: CronJob
 metadata: {name: report}
 spec:
   schedule: 0 3 * * *
-  # instead: startingDeadlineSeconds: 300
+  # fix: startingDeadlineSeconds: 300
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: report, image: 'hello-world'}]}}}}
-### kept-job
+### no-job-ttl
 apiVersion: batch/v1
 kind: Job
 metadata: {name: report}
 spec:
-  # instead: ttlSecondsAfterFinished: 3600
+  # fix: ttlSecondsAfterFinished: 3600
   template: {spec: {restartPolicy: Never, containers: [{name: report, image: 'hello-world'}]}}
+### unknown-probe-port
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  containers:
+  - name: web
+    image: nginx:1.27
+    ports: [{name: http, containerPort: 80}]
+    readinessProbe: {httpGet: {port: web}} # fix: readinessProbe: {httpGet: {port: http}}

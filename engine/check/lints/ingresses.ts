@@ -1,0 +1,83 @@
+/** Checks the backends, routes and certificates of Ingresses. */
+import type { Ingress, IngressBackend, Secret, Service } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import { textOfBase64 } from '../../std/base64.ts'
+import { readCertificate, vouchesFor } from '../../std/certificate.ts'
+import { remembered } from '../../std/remembered.ts'
+import { addTo } from './label-index.ts'
+import type { Context, Problem, Result } from './lint.ts'
+import { storedObject, storedObjects } from './scene.ts'
+import { joinNames } from './wording.ts'
+
+const pathsOf = ({ spec }: Ingress) =>
+  (spec?.rules ?? []).flatMap(({ host = '*', http }) => (http?.paths ?? []).map((path) => ({ host, ...path })))
+
+/** The AWS Load Balancer Controller takes such a backend from an annotation. */
+const ANNOTATION_BACKEND = 'use-annotation'
+
+function backendProblems({ service: backend }: IngressBackend, { inventory, object }: Context): readonly Problem[] {
+  const { world, isIncomplete, selectPods } = inventory
+  const { namespace } = object.metadata
+  if (!backend || backend.port?.name === ANNOTATION_BACKEND) return []
+  const service = storedObject<Service>(world, 'services', namespace, backend.name)
+  if (!service) {
+    const isDeployedSeparately = isIncomplete(namespace) || selectPods(namespace, {}).length === 0
+    const message = `backend Service "${backend.name}" is not in the manifests`
+    return isDeployedSeparately ? [] : [{ message, value: backend.name }]
+  }
+  const { ports = [], type } = service.spec
+  const wanted = backend.port?.name ?? backend.port?.number
+  if (type === 'ExternalName' || ports.some(({ name, port }) => name === wanted || port === wanted)) return []
+  const offered = ports.map(({ name, port }) => (name ? `${port} ("${name}")` : `${port}`))
+  const message = `backend Service "${backend.name}" has no port ${JSON.stringify(wanted)}`
+  return [{ message: offered.length > 0 ? `${message}, only ${joinNames(offered)}` : message, value: `${wanted}` }]
+}
+
+export const missingBackends = (ingress: Ingress, context: Context): Result =>
+  [ingress.spec?.defaultBackend ?? {}, ...pathsOf(ingress).map(({ backend }) => backend)].flatMap((backend) =>
+    backendProblems(backend, context),
+  )
+
+/** Canary Ingresses, and those that are chosen by further conditions, repeat a route on purpose. */
+const sharesRoutes = ({ metadata }: Ingress): boolean =>
+  Object.keys(metadata.annotations ?? {}).some((key) => /\/(?:canary$|conditions\.|router\.entrypoints$)/.test(key))
+
+function routesOf(ingress: Ingress) {
+  const controller = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class']
+  // Without a host, each Ingress may have a load balancer of its own.
+  return (sharesRoutes(ingress) ? [] : pathsOf(ingress))
+    .filter(({ host }) => host !== '*')
+    .map(({ host, path = '/', pathType }) => ({
+      host,
+      path,
+      key: `${controller} ${host} ${path} ${pathType === 'Exact'}`,
+    }))
+}
+
+const ingressesByRoute = remembered((world: World) => {
+  const index = new Map<string, Ingress[]>()
+  for (const ingress of storedObjects<Ingress>(world, 'ingresses.networking.k8s.io'))
+    for (const { key } of routesOf(ingress)) addTo(index, key, ingress)
+  return index
+})
+
+export const duplicateRoutes = (ingress: Ingress, { inventory }: Context): Result =>
+  routesOf(ingress).flatMap(({ host, path, key }) => {
+    const sharing = ingressesByRoute(inventory.world).get(key) ?? []
+    const other = sharing.find(({ metadata }) => metadata.uid !== ingress.metadata.uid)?.metadata
+    if (!other) return []
+    return [
+      { message: `route ${host}${path} is also defined by Ingress ${other.namespace}/${other.name}`, value: host },
+    ]
+  })
+
+export const uncoveredHosts = ({ metadata, spec }: Ingress, { inventory }: Context): Result =>
+  (spec?.tls ?? []).flatMap(({ hosts = [], secretName = '' }) => {
+    const secret = storedObject<Secret>(inventory.world, 'secrets', metadata.namespace, secretName)
+    const encoded = secret && inventory.isApplied(secret) ? secret.data?.['tls.crt'] : undefined
+    const certificate = encoded === undefined ? undefined : readCertificate(textOfBase64(encoded))
+    return (certificate ? hosts.filter((host) => !vouchesFor(certificate, host)) : []).map((host) => ({
+      message: `the certificate in Secret "${secretName}" is not valid for host "${host}"`,
+      value: host,
+    }))
+  })

@@ -1,0 +1,96 @@
+/** Simulates a rolling update of the Deployments whose new Pods might not be able to start beside the old ones. */
+import type { Deployment, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import { scaledIntOrString } from '../../std/int-or-string.ts'
+import { remembered } from '../../std/remembered.ts'
+import type { Inventory } from './inventory.ts'
+import type { Problem } from './lint.ts'
+import { allContainers, podsOwnedBy } from './pods.ts'
+import { storedObject } from './scene.ts'
+import { findStuck, mayExceedQuota, sendRequest, warningAbout, withoutPodName } from './simulate.ts'
+import { type Entry, isWorkload } from './subjects.ts'
+
+function isRolledOut({ metadata, spec: { replicas = 1 }, status = {} }: Deployment): boolean {
+  const counts = [status.replicas, status.updatedReplicas, status.availableReplicas]
+  return status.observedGeneration === metadata.generation && counts.every((count = 0) => count === replicas)
+}
+
+/** Whether a new Pod must become ready before any old Pod is removed. */
+function mustSurge({ spec: { strategy, replicas = 1, paused } }: Deployment): boolean {
+  if (paused || replicas === 0 || strategy?.type === 'Recreate') return false
+  const { maxUnavailable = '25%', maxSurge = '25%' } = strategy?.rollingUpdate ?? {}
+  return scaledIntOrString(maxUnavailable, replicas, false) === 0 && scaledIntOrString(maxSurge, replicas, true) !== 0
+}
+
+const hasPlacementConstraints = (pod: Pod): boolean =>
+  Boolean(pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.length) ||
+  (pod.spec.topologySpreadConstraints ?? []).some(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule') ||
+  allContainers(pod).some(({ ports }) => ports?.some(({ hostPort }) => hostPort))
+
+/** The access modes of a claim that was assumed to exist are a guess. */
+const hasExclusiveVolume = ({ world, isApplied }: Inventory, { metadata, spec }: Pod): boolean =>
+  (spec.volumes ?? []).some(({ persistentVolumeClaim: source }) => {
+    const claim =
+      source &&
+      storedObject<PersistentVolumeClaim>(world, 'persistentvolumeclaims', metadata.namespace, source.claimName)
+    return claim && isApplied(claim) && claim.spec?.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce'))
+  })
+
+function mayGetStuck(inventory: Inventory, entry: Entry): boolean {
+  const { object, pod } = entry
+  if (object.kind !== 'Deployment' || !isWorkload(object) || !pod) return false
+  if (!mustSurge(object as Deployment) || !isRolledOut(object as Deployment) || inventory.hasError(entry)) return false
+  return (
+    (!inventory.hasInferredNodes && hasPlacementConstraints(pod)) ||
+    hasExclusiveVolume(inventory, pod) ||
+    mayExceedQuota(inventory.world, pod)
+  )
+}
+
+const current = (world: World, deployment: Deployment): Deployment =>
+  storedObject(world, 'deployments.apps', deployment.metadata.namespace, deployment.metadata.name) ?? deployment
+
+/** A lack of CPU or memory is never reported: it says more about the simulated nodes than about the manifests. */
+function schedulingBlocker({ status }: Pod, { hasInferredNodes }: Inventory): string | undefined {
+  const message = status?.conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')?.message
+  if (!message || message.includes('Insufficient')) return undefined
+  return hasInferredNodes && !message.includes('ReadWriteOncePod') ? undefined : message.replace(/ preemption: .*/, '')
+}
+
+function blockerOf(inventory: Inventory, world: World, deployment: Deployment): string | undefined {
+  const failure = current(world, deployment).status?.conditions?.find(({ type }) => type === 'ReplicaFailure')
+  if (failure?.message) return withoutPodName(failure.message)
+  return podsOwnedBy(world, deployment)
+    .filter(({ status }) => status?.phase === 'Pending')
+    .map((pod) => schedulingBlocker(pod, inventory) ?? warningAbout(world, pod, ['FailedAttachVolume']))
+    .find(Boolean)
+}
+
+function restart(world: World, { metadata: { namespace, name } }: Deployment): World {
+  const patch = { spec: { template: { metadata: { annotations: { 'kubefold/restarted': 'true' } } } } }
+  return sendRequest(world, 'PATCH', `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`, patch)
+}
+
+const stuckRollouts = remembered((inventory: Inventory) => {
+  const candidates = inventory.entries.filter((entry) => mayGetStuck(inventory, entry))
+  const deployments = candidates.map(({ object }) => object as Deployment)
+  return findStuck(inventory.world, deployments, {
+    start: restart,
+    isDone: (world, deployment) => isRolledOut(current(world, deployment)),
+    blockerOf: (world, deployment) => blockerOf(inventory, world, deployment),
+  })
+})
+
+export function rolloutBlocker(inventory: Inventory, { metadata }: Deployment): Problem | undefined {
+  const cause = stuckRollouts(inventory).get(metadata.uid)
+  if (!cause) return undefined
+  const isVolume = /Multi-Attach|ReadWriteOncePod/.test(cause)
+  const reason = isVolume
+    ? 'the old Pod still holds its volume'
+    : `the new Pod cannot be ${cause.includes('quota') ? 'created within the ResourceQuota' : 'scheduled'}`
+  return {
+    message: `a simulated rolling update got stuck, because ${reason}`,
+    details: [cause],
+    fix: isVolume ? 'Set spec.strategy.type: Recreate, or use a StatefulSet or a ReadWriteMany volume.' : undefined,
+  }
+}

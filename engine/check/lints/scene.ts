@@ -1,0 +1,31 @@
+/** The input of the lints: the applied manifests and the cluster that holds them. */
+import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
+import type { World } from '../../cluster/world.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import type { Applied } from '../manifests/apply.ts'
+import type { Finding } from '../manifests/finding.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+
+export interface Scene {
+  readonly world: World
+  /** The manifests that the API server accepted. Only these are linted. */
+  readonly applied: readonly Applied[]
+  /** The objects are in the store, but there are no nodes, no controller has run, and no Pods were created. */
+  readonly isStatic?: boolean
+  /** The nodes are a guess, so nothing may be concluded from their number or labels. */
+  readonly hasInferredNodes?: boolean
+  /** All manifests, including those that were rejected or skipped: they may supply what seems to be missing. */
+  readonly manifests?: readonly Manifest[]
+  /** What has been reported already. Objects with an error are not simulated further. */
+  readonly findings?: readonly Finding[]
+}
+
+export const storedObjects = <T extends KubeObject>(world: World, resource: ResourceName, namespace?: string) =>
+  listObjects(world.server.store, resource, namespace) as readonly KubeObject[] as readonly T[]
+
+export const storedObject = <T extends KubeObject>(
+  world: World,
+  resource: ResourceName,
+  namespace: string | undefined,
+  name: string,
+) => getObject(world.server.store, resource, keyFor(namespace, name)) as T | undefined
