@@ -86,6 +86,13 @@ function readValue(
   return { findings: problemFindings(missing.map(missingPath), placeOf, { rule: RULE }) }
 }
 
+function syntaxFix(text: string): string {
+  if (/^ *\t/m.test(text)) return 'Indent with spaces, not tabs.'
+  if (/^```/m.test(text)) return 'Remove the Markdown code fence (```).'
+  if (/^[^#\n]*\u00a0/m.test(text)) return 'Replace the no-break spaces (U+00A0) with ordinary spaces.'
+  return 'Correct the syntax at or before this line.'
+}
+
 function readText(text: string, file: string, options: ReadConfigOptions): ReadConfig {
   const at = (line: number): Place => ({ file, line, column: 1 })
   const refuse = (line: number, message: string, fix: string): ReadConfig => ({
@@ -99,7 +106,7 @@ function readText(text: string, file: string, options: ReadConfigOptions): ReadC
   const { firstLine, parsed } = first
   if (!parsed.ok) {
     const line = firstLine + Math.max(parsed.problem.line, 1) - 1
-    return refuse(line, `invalid YAML: ${parsed.problem.message}`, 'Correct the syntax at or before this line.')
+    return refuse(line, `invalid YAML: ${parsed.problem.message}`, syntaxFix(text))
   }
   if (second) return refuse(second.firstLine, 'a Config is a single YAML document', 'Merge or remove this document.')
   const placeOf = readManifests(text, file).manifests[0]?.placeOf ?? (() => at(firstLine))
