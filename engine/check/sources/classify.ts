@@ -1,9 +1,13 @@
 /** Tells Kubernetes manifests from the other YAML and JSON in a repository. */
+
 import { allServed } from '../../api/schema-table.ts'
 import { isMap, type TreeMap, treeAt } from '../../std/tree.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import { type Manifest, type ReadFile, readManifests } from '../manifests/manifest.ts'
 import type { Skipped } from './application.ts'
+import { withObject } from './positions.ts'
+import { isCiphertext } from './sops.ts'
+import { maskPlaceholders, unmaskPlaceholders } from './variables.ts'
 
 export interface SourceFile {
   readonly path: string
@@ -41,6 +45,7 @@ const isCheckDocument = (object: TreeMap): boolean => isKubefold(object) && obje
 function toolReason(object: TreeMap): string | undefined {
   const { apiVersion, kind } = object
   if (isKubefold(object)) return kind === 'Config' ? 'kubefold configuration' : undefined
+  if ([kind, treeAt(object, 'metadata', 'name')].some(isCiphertext)) return 'encrypted with SOPS, including its name'
   if (apiVersion === 'v1' && kind === 'Config') return 'a kubeconfig file'
   if (kind === 'Template' && 'objects' in object) return 'an OpenShift template'
   const isLocal = treeAt(object, 'metadata', 'annotations', 'config.kubernetes.io/local-config') === 'true'
@@ -100,10 +105,26 @@ export const skippedFile = (path: string, reason: string): SourceFile => ({
   hasCheck: false,
 })
 
+/** A placeholder in a flow mapping is a syntax error until it has been substituted. */
+function readWithPlaceholders(text: string, path: string): ReadFile {
+  const read = readManifests(text, path)
+  if (!hasErrors(read.findings) || maskPlaceholders(text) === text) return read
+  const { manifests, findings } = readManifests(maskPlaceholders(text), path)
+  return { manifests: manifests.map((one) => withObject(one, unmaskPlaceholders(one.object))), findings }
+}
+
+const PATCH_PATH = /(^|[/._-])patch(es)?([._-][^/]*|\/[^/]*)$/
+
+/** An object that is only valid as an argument of `kubectl patch`. */
+function isFragment({ object }: Manifest): boolean {
+  if (object.kind === 'Service') return !treeAt(object, 'spec', 'ports') || !treeAt(object, 'spec', 'selector')
+  return /^(Deployment|StatefulSet|DaemonSet)$/.test(String(object.kind)) && !treeAt(object, 'spec', 'selector')
+}
+
 /** Reads a file. One that the user named (`isNamed`) is never skipped because of a syntax error. */
 export function classifyFile(path: string, text: string, isNamed: boolean): SourceFile {
   if (!isNamed && !TYPE_FIELD.test(text)) return skippedFile(path, text.trim() === '' ? 'empty' : NOT_KUBERNETES)
-  const read = readManifests(text, path)
+  const read = readWithPlaceholders(text, path)
   const reasons = read.manifests.map(({ object }) => toolReason(object))
   const manifests = read.manifests.filter((_, index) => reasons[index] === undefined)
   const findings = read.findings.filter(({ severity }) => severity !== 'note')
@@ -119,6 +140,7 @@ export function classifyFile(path: string, text: string, isNamed: boolean): Sour
     manifests.some(hasTemplatedField) ||
     (hasErrors(findings) && failsOnTemplateTags(text, path))
   if (!isNamed && !hasCheck && isTemplate()) return skippedFile(path, 'a template of another tool')
+  if (!isNamed && PATCH_PATH.test(path) && manifests.some(isFragment)) return skippedFile(path, 'a patch')
   const skipped = [...new Set(reasons)].flatMap((reason) => (reason ? [{ file: path, reason }] : []))
   return { path, text, manifests, findings, skipped, hasCheck }
 }

@@ -1,4 +1,5 @@
 /** The entry points of this folder: find the applications in files and folders, or load paths as one set of manifests. */
+
 import { YAML_LIMIT } from '../../std/yaml.ts'
 import { type Config, DEFAULT_CONFIG, type SourceConfig } from '../config/config.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -7,12 +8,14 @@ import { chartField, localDependencies } from './chart-files.ts'
 import { classifyFile, type SourceFile, skippedFile } from './classify.ts'
 import { matches, type Rules, rulesOf } from './exclusions.ts'
 import { type FileTree, isFolder } from './file-tree.ts'
+import { fluxSettings } from './flux.ts'
 import { groupFiles } from './grouping.ts'
 import { loadChart, type Release } from './helm.ts'
 import { loadKustomization } from './kustomize.ts'
 import { RESOURCE_FIELDS, type Reference, readKustomization, referenceFinder } from './kustomize-references.ts'
 import { clean, join, nameOf, parentOf } from './paths.ts'
 import { prepare } from './prepare.ts'
+import { withSharedConfigMaps } from './shared-config-maps.ts'
 import { decodeText, textOf } from './text.ts'
 import { emptyInventory, type Inventory, isChart, KUSTOMIZATION_FILES, kustomizationFile, walkFolder } from './walk.ts'
 
@@ -135,10 +138,35 @@ function find(context: Context, paths: readonly string[]): Found {
   return found
 }
 
-function applicationOf(context: Context, type: SourceType, path: string, loaded: Loaded, name = path): Application {
-  const { source, options, config } = context
+/** An application before `prepare`, with the namespace that the user chose for it. */
+type Draft = Application & { readonly namespace: string | undefined }
+
+function draftOf({ source, options }: Context, type: SourceType, path: string, loaded: Loaded, name = path): Draft {
+  const { manifests, findings, assumptions } = loaded
   const namespace = options.namespace ?? source?.namespace
-  return { name: source?.name ?? name, type, path, ...prepare(loaded, { namespace, variables: config.variables }) }
+  return { name: source?.name ?? name, type, path, manifests, findings, assumptions, namespace }
+}
+
+const NOTHING_PRODUCED: Readonly<Record<SourceType, string>> = {
+  manifests: 'holds no objects to apply',
+  kustomize: 'the kustomization produces no objects',
+  helm: 'the chart renders no objects with these values',
+}
+
+function finish({ files, config }: Context, drafts: readonly Draft[]): Pick<Sources, 'applications' | 'skipped'> {
+  const fluxSettingsOf = fluxSettings(drafts)
+  const prepared = drafts.map(({ namespace, ...draft }) => {
+    const flux = fluxSettingsOf(files.realPath(draft.path))
+    const variables = { ...flux?.variables, ...config.variables }
+    const { skipped, ...loaded } = prepare(draft, { namespace: namespace ?? flux?.namespace, variables })
+    const isEmpty = loaded.manifests.length + loaded.findings.length === 0
+    if (!isEmpty) return { applications: [{ ...draft, ...loaded }], skipped }
+    return { applications: [], skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }] }
+  })
+  return {
+    applications: withSharedConfigMaps(prepared.flatMap(({ applications }) => applications)),
+    skipped: prepared.flatMap(({ skipped }) => skipped),
+  }
 }
 
 function releaseOf({ files, options, source }: Context): Release {
@@ -151,7 +179,7 @@ function releaseOf({ files, options, source }: Context): Release {
   }
 }
 
-type Part = Pick<Sources, 'applications' | 'skipped' | 'fileCount'>
+type Part = Pick<Sources, 'skipped' | 'fileCount'> & { readonly drafts: readonly Draft[] }
 
 function loadCharts(context: Context, { charts, roots }: Found, used: ReadonlySet<string>): Part {
   const { files } = context
@@ -165,7 +193,7 @@ function loadCharts(context: Context, { charts, roots }: Found, used: ReadonlySe
     .filter((chart) => !isLibrary(chart))
     .map((chart) => ({ chart, ...loadChart(files, chart, releaseOf(context)) }))
   return {
-    applications: loaded.map((one) => applicationOf(context, 'helm', one.chart, one)),
+    drafts: loaded.map((one) => draftOf(context, 'helm', one.chart, one)),
     skipped: own.filter(isLibrary).map((chart) => ({ file: join(chart, 'Chart.yaml'), reason: 'a library chart' })),
     fileCount: loaded.reduce((sum, { fileCount }) => sum + fileCount, 0),
   }
@@ -182,8 +210,8 @@ function loadKustomizations(context: Context, { kustomizations, roots }: Found, 
   const reason = 'a kustomize Component that no kustomization here uses'
   const read = built.flatMap((folder) => [folder, ...referencesOf(folder).map(({ path }) => path)])
   return {
-    applications: built.map((folder) =>
-      applicationOf(context, 'kustomize', folder, loadKustomization(files, folder, referencesOf(folder))),
+    drafts: built.map((folder) =>
+      draftOf(context, 'kustomize', folder, loadKustomization(files, folder, referencesOf(folder))),
     ),
     skipped: own.filter(isComponent).map((folder) => ({ file: kustomizationFile(files, folder)!, reason })),
     fileCount: new Set(read).size,
@@ -239,16 +267,20 @@ function discover(context: Context, paths: readonly string[], isOneSet: boolean)
       )
     : groupFiles(loose.filter(isPlain), named.filter(isPlain), found.roots)
   const plain = groups.map((group) =>
-    applicationOf(context, 'manifests', group.path, merged([...group.files, group]), group.name),
+    draftOf(context, 'manifests', group.path, merged([...group.files, group]), group.name),
   )
   const parts = [loadKustomizations(context, found, used), loadCharts(context, found, used)]
-  const applications = [...plain, ...parts.flatMap((part) => part.applications)]
+  const drafts = [...plain, ...parts.flatMap((part) => part.drafts)]
+  const finished = finish(
+    context,
+    drafts.sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name))),
+  )
   const checkFiles = read.filter(({ hasCheck }) => hasCheck)
   return {
-    applications: applications.sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name))),
+    applications: finished.applications,
     checkFiles: checkFiles.map(({ path, text }) => ({ path, text })),
     findings: checkFiles.flatMap(({ findings }) => findings),
-    skipped: [...read, ...parts].flatMap(({ skipped }) => skipped),
+    skipped: [...read, ...parts, finished].flatMap(({ skipped }) => skipped),
     fileCount: parts.reduce((sum, part) => sum + part.fileCount, read.filter(({ text }) => text !== '').length),
   }
 }

@@ -193,6 +193,17 @@ function withoutRepetitions(files: readonly SourceFile[], named: readonly Source
   })
 }
 
+const isBelow = ({ segments }: Unit, folder: string): boolean =>
+  sharedDepth(segmentsOf(folder), segments) === segmentsOf(folder).length
+
+/** A more specific name than the common folder, if that folder also holds other applications. */
+function nameOf(units: readonly Unit[], sharesFolder: boolean): string | undefined {
+  if (!sharesFolder) return undefined
+  const [largest, ...others] = units.toSorted((a, b) => b.definitions.size - a.definitions.size)
+  const variant = units.find((unit) => unit.variant)?.variant
+  return variant ?? `${largest!.folder}${others.length > 0 ? ` and ${others.length} more` : ''}`
+}
+
 /** Groups the files found in folders. The files that the user `named` stay together, whatever they define. */
 export function groupFiles(
   found: readonly SourceFile[],
@@ -216,7 +227,11 @@ export function groupFiles(
     const naming = own.length > 0 ? own : members
     const path = commonFolder(naming.map((unit) => unit.folder))
     return {
-      name: naming.find(({ variant }) => variant)?.variant ?? path,
+      name:
+        nameOf(
+          naming,
+          units.some((unit) => !members.includes(unit) && isBelow(unit, path)),
+        ) ?? path,
       path,
       files: withoutRepetitions(
         members.flatMap(({ files }) => files),

@@ -206,15 +206,15 @@ function render(source: Source, chart: Chart, values: ValueMap, { name, namespac
     },
   })
   const definitions = definitionsOf(result.chart).map(([path, text]) => definitionManifests(source, chart, path, text))
-  const hooks = (event: string): readonly Manifest[] =>
+  const hooks = (isEarly: boolean): readonly Manifest[] =>
     result.hooks
-      .filter(({ events }) => events.find((one) => one.endsWith('-install')) === event)
+      .filter(({ events }) => events.includes('pre-install') === isEarly)
       .toSorted((a, b) => (a.weight ?? 0) - (b.weight ?? 0))
       .flatMap(({ path, manifest }) => renderedManifests(source, chart, path, manifest))
   const regular = result.manifests.flatMap(({ path, text }) => renderedManifests(source, chart, path, text))
   const crds = definitions.flatMap(({ manifests }) => manifests)
   return {
-    manifests: [...crds, ...hooks('pre-install'), ...regular, ...hooks('post-install')],
+    manifests: [...crds, ...hooks(true), ...regular, ...hooks(false)],
     findings: definitions.flatMap(({ findings }) => findings),
     assumptions: [],
   }

@@ -57,10 +57,13 @@ const REFERENCES: ReadonlyMap<string, string> = new Map(
   }).flatMap(([kind, fields]) => fields.split(' ').map((field) => [field, kind] as const)),
 )
 
+/** Unrelated folders often use the same names for these: StorageClass `fast`, Service `redis`. */
+const WEAK_KIND = /^(Service|.*Class)$/
+
 export interface Needs {
   /** Objects that are referred to by name. */
   readonly objects: Set<string>
-  /** Weaker evidence: labels in selectors, and words that may be the host name of a Service. */
+  /** Weaker evidence: classes, Services, labels in selectors, and words that may be the host name of a Service. */
   readonly hints: Set<string>
 }
 
@@ -78,7 +81,8 @@ function collect(value: Tree | undefined, field: string, namespace: string, need
   }
   const name = typeof value === 'string' ? value : textAt(value, 'name')
   const kind = textAt(value, 'kind') || REFERENCES.get(field)
-  if (kind && name) needs.objects.add(keyOf(kind, textAt(value, 'namespace') || namespace, name))
+  const evidence = WEAK_KIND.test(kind ?? '') ? needs.hints : needs.objects
+  if (kind && name) evidence.add(keyOf(kind, textAt(value, 'namespace') || namespace, name))
   if (typeof value === 'string' && /^(value|args|command)$/.test(field)) addHosts(value, namespace, needs)
   if (/^(selector|matchLabels)$/.test(field)) for (const key of labelKeys(value, namespace)) needs.hints.add(key)
   if (isMap(value)) for (const key of Object.keys(value)) collect(value[key], key, namespace, needs)

@@ -1,26 +1,116 @@
-/** Makes loaded manifests ready to apply. */
+/** Does to loaded manifests what happens between a repository and a cluster: decryption, substitution, hooks and the namespace. */
 import { kindOfObject } from '../../api/schema-table.ts'
-import { isMap, type TreeMap } from '../../std/tree.ts'
-import type { Loaded } from './application.ts'
+import { isMap, type TreeMap, treeAt } from '../../std/tree.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { Loaded, Skipped } from './application.ts'
+import { isCreatedByCluster, isDumped, lookupIn, withoutServerFields } from './dumps.ts'
+import { hookEvents, runsOnInstall, withHookName } from './hooks.ts'
+import { identityOf, namespaceOf } from './links.ts'
 import { withObject } from './positions.ts'
+import { isEncrypted, withoutEncryption } from './sops.ts'
+import { type Variables, withVariables } from './variables.ts'
 
 export interface Preparation {
+  /** For objects that specify none. */
   readonly namespace: string | undefined
-  readonly variables: Readonly<Record<string, string>>
+  readonly variables: Variables
 }
 
-function inNamespace(object: TreeMap, namespace: string | undefined): TreeMap {
-  const { apiVersion, kind, metadata } = object
-  if (!namespace || !isMap(metadata) || metadata.namespace) return object
-  const isNamespaced =
-    kindOfObject(String(apiVersion), String(kind))?.namespaced ?? !/^Cluster|Class$/.test(String(kind))
-  return isNamespaced ? { ...object, metadata: { ...metadata, namespace } } : object
+/** Collects what the steps report, once for each subject. */
+interface Notes {
+  readonly assumptions: Map<string, Assumption>
+  readonly skipped: Skipped[]
 }
 
-export function prepare({ manifests, findings, assumptions }: Loaded, { namespace }: Preparation): Loaded {
+const titleOf = (object: TreeMap): string =>
+  `${object.kind} ${[namespaceOf(object), treeAt(object, 'metadata', 'name')].filter(Boolean).join('/')}`.trim()
+
+function assume(
+  { assumptions }: Notes,
+  manifest: Manifest,
+  path: readonly string[],
+  subject: string,
+  message: string,
+): void {
+  if (!assumptions.has(subject))
+    assumptions.set(subject, { topic: 'input', subject, message, place: manifest.placeOf(path) })
+}
+
+function undump(manifests: readonly Manifest[], { skipped }: Notes): readonly Manifest[] {
+  if (!manifests.some(({ object }) => isDumped(object))) return manifests
+  const find = lookupIn(manifests.map(({ object }) => object))
+  return manifests.flatMap((manifest) => {
+    const { object } = manifest
+    if (!isDumped(object)) return [manifest]
+    if (!isCreatedByCluster(object, find)) return [withObject(manifest, withoutServerFields(object, find))]
+    skipped.push({ file: manifest.place.file, reason: `${titleOf(object)} is created by the cluster` })
+    return []
+  })
+}
+
+/** A hook may repeat an object of the release, or of another hook. The release's own definition is the one that lasts. */
+function selectHooks(manifests: readonly Manifest[], { skipped }: Notes): readonly Manifest[] {
+  if (manifests.every(({ object }) => hookEvents(object).length === 0)) return manifests
+  const defined = new Set(
+    manifests.flatMap(({ object }) => (hookEvents(object).length === 0 ? [identityOf(object)] : [])),
+  )
+  return manifests.flatMap((manifest, index) => {
+    const events = hookEvents(manifest.object)
+    if (events.length === 0) return [manifest]
+    const object = withHookName(manifest.object, index)
+    if (!runsOnInstall(events)) {
+      skipped.push({
+        file: manifest.place.file,
+        reason: `a ${events.join(', ')} hook, which does not run on installation`,
+      })
+      return []
+    }
+    if (defined.has(identityOf(object))) return []
+    defined.add(identityOf(object))
+    return [withObject(manifest, object)]
+  })
+}
+
+/** The scope of a custom resource comes from its CRD, if that is in the input, and otherwise from the naming convention. */
+function namespaceSetter(manifests: readonly Manifest[], namespace: string | undefined): (object: TreeMap) => TreeMap {
+  const definitions = manifests.filter(({ object }) => object.kind === 'CustomResourceDefinition')
+  const scopes = new Map(
+    definitions.map(({ object }) => [treeAt(object, 'spec', 'names', 'kind'), treeAt(object, 'spec', 'scope')]),
+  )
+  return (object) => {
+    const { apiVersion, kind, metadata } = object
+    if (!namespace || !isMap(metadata) || metadata.namespace) return object
+    const isCustomNamespaced = scopes.has(kind)
+      ? scopes.get(kind) !== 'Cluster'
+      : !/^Cluster.|Class$/.test(String(kind))
+    const isNamespaced = kindOfObject(String(apiVersion), String(kind))?.namespaced ?? isCustomNamespaced
+    return isNamespaced ? { ...object, metadata: { ...metadata, namespace } } : object
+  }
+}
+
+const ENCRYPTED = 'is encrypted with SOPS; its keys were kept and its values replaced'
+const UNRESOLVED = 'has no value, so a stand-in was used; set it under "variables" in kubefold.yaml'
+
+export function prepare(
+  loaded: Loaded,
+  { namespace, variables }: Preparation,
+): Loaded & { readonly skipped: readonly Skipped[] } {
+  const notes: Notes = { assumptions: new Map(), skipped: [] }
+  const inNamespace = namespaceSetter(loaded.manifests, namespace)
+  const resolved = undump(loaded.manifests, notes).map((manifest) => {
+    const object = inNamespace(manifest.object)
+    if (isEncrypted(object)) assume(notes, manifest, [], titleOf(object), ENCRYPTED)
+    const plain = isEncrypted(object) ? withoutEncryption(object) : object
+    return withObject(
+      manifest,
+      withVariables(plain, variables, (name, path) => assume(notes, manifest, path, `\${${name}}`, UNRESOLVED)),
+    )
+  })
   return {
-    manifests: manifests.map((one) => withObject(one, inNamespace(one.object, namespace))),
-    findings,
-    assumptions,
+    manifests: selectHooks(resolved, notes),
+    findings: loaded.findings,
+    assumptions: [...loaded.assumptions, ...notes.assumptions.values()],
+    skipped: notes.skipped,
   }
 }

@@ -1,0 +1,21 @@
+/** Objects encrypted with SOPS. The checker has no key, so it keeps the keys of the object and replaces the values. */
+import { base64OfText } from '../../std/base64.ts'
+import { isMap, type Tree, type TreeMap, withoutKey } from '../../std/tree.ts'
+import { mapStrings } from './strings.ts'
+
+export const isEncrypted = (object: TreeMap): boolean => isMap(object.sops)
+
+export const isCiphertext = (value: unknown): boolean => typeof value === 'string' && /^ENC\[\w+,data:/.test(value)
+
+function standIn(ciphertext: string, path: readonly string[], isSecret: boolean): Tree {
+  if (/type:(int|float)\]$/.test(ciphertext)) return 1
+  if (ciphertext.endsWith('type:bool]')) return false
+  if (isSecret && path[0] === 'type') return 'Opaque'
+  const text = /^\.docker(cfg|configjson)$/.test(path[1] ?? '') ? '{"auths":{}}' : 'encrypted'
+  return path[0] === (isSecret ? 'data' : 'binaryData') ? base64OfText(text) : text
+}
+
+export const withoutEncryption = (object: TreeMap): TreeMap =>
+  mapStrings(withoutKey(object, 'sops'), (text, path) =>
+    isCiphertext(text) ? standIn(text, path, object.kind === 'Secret') : text,
+  ) as TreeMap

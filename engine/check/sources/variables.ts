@@ -1,0 +1,84 @@
+/**
+ * Placeholders that envsubst or Flux fills in before manifests are applied: `${NAME}`, `${NAME:=default}` and `$NAME`. Scripts and
+ * configuration data use the same syntax for their own variables, so there only the variables that the user defined are replaced.
+ */
+import type { FieldType } from '../../api/schema.ts'
+import { kindOfObject, typeOf } from '../../api/schema-table.ts'
+import { type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { type Slot, standInValue } from './stand-in-values.ts'
+import { hasString, mapStrings } from './strings.ts'
+
+export type Variables = Readonly<Record<string, string>>
+
+/** Called for each variable that got a stand-in, with the path of its field. */
+export type OnUnresolved = (name: string, path: readonly string[]) => void
+
+const PLACEHOLDER = /(?<!\$)\$(?:\{([A-Za-z_]\w*)(?:(:?[=-])([^{}]*)|[:/%#^,][^{}]*)?\}|([A-Z_][A-Z0-9_]+)\b)/g
+
+function typeAt(object: TreeMap, path: readonly string[]): Slot['type'] {
+  const served = kindOfObject(String(object.apiVersion), String(object.kind))
+  if (!served) return path[0] === 'metadata' ? { scalar: 'string' } : undefined
+  let type: FieldType | undefined = { type: served.type }
+  for (const key of path) {
+    if (type === undefined || 'scalar' in type) return undefined
+    type = 'type' in type ? typeOf(type.type).fields[key]?.is : 'list' in type ? type.list : type.map
+  }
+  return type && 'scalar' in type ? type : undefined
+}
+
+/** Fields that hold a script or a file, in which `${NAME:-default}` is not meant for the deployment tool. */
+function isScript({ path, field, type }: Slot, text: string): boolean {
+  if (type?.scalar === 'bytes') return false
+  if (/^(command|args|script)$/.test(field) || /^(data|stringData)$/.test(path[0]!) || text.includes('\n')) return true
+  return type === undefined && /\s/.test(text.replace(PLACEHOLDER, ''))
+}
+
+/** Fields in which any text is valid, so that an unresolved placeholder can stay. */
+const acceptsAnyText = ({ path, field }: Slot): boolean =>
+  path.includes('annotations') ||
+  (field === 'value' && path.some((key) => /^(env|httpHeaders|params|parameters)$/.test(key))) ||
+  /^(expression|messageExpression|message|description)$/.test(field) ||
+  path[0] === 'parameters'
+
+/** Substitution happens in the text of a file, so the result is a number or a boolean where the field wants one. */
+function typed(text: string, slot: Slot): Tree {
+  const scalar = slot.type?.scalar ?? (acceptsAnyText(slot) ? 'string' : 'any')
+  if (/^(int|double|any)/.test(scalar) && /^-?(0|[1-9]\d{0,14})$/.test(text)) return Number(text)
+  return /^(boolean|any)$/.test(scalar) && /^(true|false)$/.test(text) ? text === 'true' : text
+}
+
+function substitute(text: string, slot: Slot, variables: Variables, onUnresolved: OnUnresolved): Tree {
+  const isVerbatim = isScript(slot, text)
+  const resolved = text.replace(PLACEHOLDER, (all, braced, operator, fallback, bare) => {
+    const name: string = braced ?? bare
+    const value = Object.hasOwn(variables, name) && !(isVerbatim && bare) ? variables[name] : undefined
+    if (value !== undefined && (value !== '' || !operator?.startsWith(':'))) return value
+    return operator && (!isVerbatim || value !== undefined) ? fallback.replace(/^"(.*)"$/, '$1') : all
+  })
+  const names = [...resolved.matchAll(PLACEHOLDER)].map((match) => match[1] ?? match[4]!)
+  if (isVerbatim || (names.length > 0 && acceptsAnyText(slot))) return resolved
+  if (names.length === 0) return resolved === text ? text : typed(resolved, slot)
+  for (const name of names) onUnresolved(name, slot.path)
+  return standInValue(slot, names[0]!, (replacement) =>
+    resolved.replace(PLACEHOLDER, (...match) => replacement(match[1] ?? match[4])),
+  )
+}
+
+export function withVariables(object: TreeMap, variables: Variables, onUnresolved: OnUnresolved): TreeMap {
+  const isDisabled = ['annotations', 'labels'].some(
+    (field) => treeAt(object, 'metadata', field, 'kustomize.toolkit.fluxcd.io/substitute') === 'disabled',
+  )
+  if (isDisabled || object.kind === 'CustomResourceDefinition' || !hasString(object, (text) => text.includes('$')))
+    return object
+  return mapStrings(object, (text, path) => {
+    if (!text.includes('$') || path.length < 2) return text
+    const field = path.findLast((key) => !/^\d+$/.test(key)) ?? ''
+    return substitute(text, { object, path, field, type: typeAt(object, path) }, variables, onUnresolved)
+  }) as TreeMap
+}
+
+/** Hides the braces of placeholders, which end a YAML flow mapping early. Every character keeps its position. */
+export const maskPlaceholders = (text: string): string => text.replace(/\$\{(\w[^{}\n]*)\}/g, '$⟦$1⟧')
+
+export const unmaskPlaceholders = (object: TreeMap): TreeMap =>
+  mapStrings(object, (text) => text.replace(/\$⟦(.*?)⟧/g, '$${$1}')) as TreeMap
