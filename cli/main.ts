@@ -10,6 +10,10 @@ const SUBCOMMANDS: Readonly<Record<string, readonly [about: string, load: () => 
     'Deploy manifests to a simulated cluster and report what fails, and why.',
     async () => (await import('./check.ts')).check,
   ],
+  init: [
+    'Write a kubefold.yaml that describes the applications in a folder.',
+    async () => (await import('./init.ts')).init,
+  ],
   explore: [
     'Search for a run in which a property of the cluster does not hold.',
     async () => (await import('./explore.ts')).explore,

@@ -1,0 +1,73 @@
+/** `kubefold init`: writes a `kubefold.yaml` from what it finds in a repository. */
+import '../engine/parts/index.ts'
+import { writeFileSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { type Survey, surveyApplications } from '../engine/check/config/survey.ts'
+import { configTemplate } from '../engine/check/config/template.ts'
+import { loadSources } from '../engine/check/sources/discover.ts'
+import { CONFIG_FILES, findConfig } from './check/config.ts'
+import { diskFiles } from './check/files.ts'
+import { counted } from './check/report/wording.ts'
+import { EXIT, type Given, type Subcommand, UsageProblem } from './command.ts'
+
+function surveyFolder(folder: string): Survey {
+  const survey = surveyApplications(loadSources(diskFiles, { paths: [folder] }).applications)
+  const fromFolder = (path: string): string => relative(folder, path).split(sep).join('/') || '.'
+  return { ...survey, applications: survey.applications.map(({ type, path }) => ({ type, path: fromFolder(path) })) }
+}
+
+/** The file to write. A Config in a parent folder needs `--force` too, because the new file would hide it. */
+function targetIn(folder: string, isForced: boolean): string {
+  const existing = findConfig([folder])
+  const isHere = existing !== undefined && resolve(dirname(existing)) === resolve(folder)
+  if (existing === undefined || isForced) return isHere ? existing : join(folder, CONFIG_FILES[0])
+  const cause = isHere
+    ? 'already exists. Use --force to overwrite it'
+    : 'already applies to this folder. Use --force to write another'
+  throw new UsageProblem(`${existing} ${cause}, or --stdout to print the new one.`)
+}
+
+function write(file: string, text: string): void {
+  try {
+    writeFileSync(file, text)
+  } catch (error) {
+    throw new UsageProblem(`cannot write "${file}": ${(error as Error).message}`)
+  }
+}
+
+function run(given: Given): number {
+  const [folder = '.'] = given.args
+  if (!diskFiles.stat(folder)?.isFolder) throw new UsageProblem(`"${folder}" is not a folder`)
+  if (given.isOn('stdout')) {
+    console.log(configTemplate(surveyFolder(folder)).trimEnd())
+    return EXIT.good
+  }
+  const file = targetIn(folder, given.isOn('force'))
+  const survey = surveyFolder(folder)
+  write(file, configTemplate(survey))
+  const found = [
+    counted(survey.applications.length, 'application'),
+    counted(survey.images.length, 'stand-in image'),
+    counted(survey.nodes.length, 'inferred node pool'),
+    counted(survey.missing.length, 'assumed object'),
+  ]
+  console.log(`Wrote ${file}: ${found.join(', ')}.`)
+  console.log(
+    `Its entries are commented out. Correct and enable those that you know, then run: kubefold check ${folder}`,
+  )
+  return EXIT.good
+}
+
+export const init: Subcommand = {
+  name: 'init',
+  usage: '[DIR] [flags]',
+  about: 'Writes a kubefold.yaml for the manifests in DIR (default: the current folder).',
+  details: `The file lists the applications, the images that run as stand-ins, the inferred nodes and the objects that are assumed to exist.
+Its entries are commented out, so \`kubefold check\` gives the same result until you enable some.`,
+  flags: {
+    force: { help: 'Overwrite an existing kubefold.yaml.' },
+    stdout: { help: 'Print the file instead of writing it.' },
+  },
+  takes: 1,
+  run,
+}

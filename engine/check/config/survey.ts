@@ -1,0 +1,79 @@
+/** What `kubefold init` finds out about a repository, without simulating it. */
+import { grouped } from '../../std/grouped.ts'
+import { checkApplications } from '../applications.ts'
+import { DEFAULT_POOL, inferNodePools } from '../cluster/infer-nodes.ts'
+import { classifyImage } from '../images/classify.ts'
+import type { Assumption } from '../manifests/assumption.ts'
+import { titleOf } from '../manifests/identity.ts'
+import { containersOf, inventoryOf } from '../manifests/inventory.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import type { ApplicationResult } from '../report.ts'
+import type { Application } from '../sources/application.ts'
+import { DEFAULT_CONFIG, type NodePool } from './config.ts'
+
+export interface Survey {
+  readonly applications: readonly Pick<Application, 'type' | 'path'>[]
+  /** The names of the images that run as stand-ins, without tags. */
+  readonly images: readonly string[]
+  readonly nodes: readonly NodePool[]
+  /** The objects and CRDs that the input uses and does not define. */
+  readonly missing: readonly string[]
+  /** The names of `${NAME}` placeholders. */
+  readonly variables: readonly string[]
+}
+
+const sortedSet = (texts: readonly string[]): readonly string[] => [...new Set(texts)].sort()
+
+/** The inference reads manifests as typed objects, so it gets only those that passed validation. */
+function validManifests({ manifests }: Application, { objects }: ApplicationResult): readonly Manifest[] {
+  const valid = new Set(objects.map(({ object }) => object))
+  return manifests.filter((manifest) => valid.has(titleOf(manifest)))
+}
+
+const standInNames = (manifests: readonly Manifest[]): readonly string[] =>
+  inventoryOf(manifests)
+    .workloads.flatMap(containersOf)
+    .flatMap(({ container }) => {
+      const image = String(container.image ?? '')
+      const { is } = classifyImage(image, { unknownImages: 'stand-in', rules: [] }, container)
+      return is === 'stand-in' ? [image.replace(/(:[^:/@]+)?(@.*)?$/, '')] : []
+    })
+
+function largestOf(pools: readonly NodePool[]): NodePool {
+  const most = (amountOf: (pool: NodePool) => number): number => Math.max(...pools.map(amountOf))
+  const ephemeralBytes = most((pool) => pool.ephemeralBytes ?? 0)
+  return {
+    ...pools[0]!,
+    count: most(({ count }) => count),
+    milliCpu: most(({ milliCpu }) => milliCpu),
+    memoryBytes: most(({ memoryBytes }) => memoryBytes),
+    ...(ephemeralBytes > 0 && { ephemeralBytes }),
+  }
+}
+
+/** Pools on which each of the applications fits by itself. */
+function sharedPools(applications: readonly (readonly Manifest[])[]): readonly NodePool[] {
+  const inventories = applications.map((manifests) => inventoryOf(manifests))
+  const pools = inventories.filter(({ workloads }) => workloads.length > 0).flatMap((one) => inferNodePools(one))
+  const alike = grouped(pools, ({ zones, labels, resources }) => JSON.stringify([zones, labels, resources]))
+  return pools.length > 0 ? [...alike.values()].map(largestOf) : [DEFAULT_POOL]
+}
+
+const isMissing = ({ topic, subject }: Assumption, defined: ReadonlySet<string>): boolean =>
+  topic === 'custom-resources' || (topic === 'objects' && !defined.has(subject))
+
+export function surveyApplications(applications: readonly Application[]): Survey {
+  const environment = { config: DEFAULT_CONFIG, existing: [] }
+  const results = checkApplications(applications, { environment, seed: 1, isStatic: true, lints: [{ all: false }] })
+  const valid = applications.map((application, index) => validManifests(application, results[index]!))
+  const defined = new Set(valid.flat().map(titleOf))
+  const assumptions = results.flatMap((result) => result.assumptions)
+  const placeholders = assumptions.filter(({ topic }) => topic === 'input').map(({ subject }) => subject)
+  return {
+    applications,
+    images: sortedSet(valid.flatMap(standInNames)),
+    nodes: sharedPools(valid),
+    missing: sortedSet(assumptions.filter((one) => isMissing(one, defined)).map(({ subject }) => subject)),
+    variables: sortedSet(placeholders.flatMap((subject) => /\$\{(\w+)/.exec(subject)?.[1] ?? [])),
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * The `kubefold.yaml` that `kubefold init` writes. Every entry is commented out: each would replace an assumption with a fact, and only the
+ * user knows the facts.
+ */
+import { byteQuantity, cpuQuantity } from '../../machine/kubelet/amount.ts'
+import type { NodePool } from './config.ts'
+import type { Survey } from './survey.ts'
+
+type Lines = readonly string[]
+
+const quoted = (text: string): string =>
+  JSON.stringify(text).replace(
+    /[\u007f-\u009f\u2028\u2029]/g,
+    (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  )
+
+/** Quoted unless every version of YAML reads it as a string. */
+const scalar = (text: string): string =>
+  /^[A-Za-z][\w./-]*$/.test(text) && !/^(y|n|yes|no|on|off|true|false|null|e\d+)$/i.test(text) ? text : quoted(text)
+
+const mapping = (entries: Readonly<Record<string, string>>): string =>
+  `{${Object.entries(entries)
+    .map(([key, value]) => `${scalar(key)}: ${scalar(value)}`)
+    .join(', ')}}`
+
+const explanation = (...lines: Lines): Lines => lines.map((line) => `## ${line}`)
+const disabled = (lines: Lines): Lines => lines.map((line) => `# ${line}`)
+const indented = (lines: Lines): Lines => lines.map((line) => `  ${line}`)
+
+const header = (): Lines => [
+  '# yaml-language-server: $schema=./node_modules/kubefold/schemas/config.json',
+  ...explanation(
+    'What `kubefold check` cannot learn from the manifests. The entries below show what it found or assumes.',
+    'Correct the ones that you know and remove their "# ". Until then, this file changes nothing.',
+  ),
+  'apiVersion: kubefold/v1',
+  'kind: Config',
+]
+
+const sources = ({ applications }: Survey): Lines => [
+  ...explanation(
+    'The applications, each checked in a cluster of its own. They are discovered on every run; once you list some,',
+    'only those are checked. A chart also takes values, set, release and namespace.',
+  ),
+  'sources:',
+  ...disabled([
+    ...new Set(applications.map(({ type, path }) => `- ${type === 'helm' ? 'chart' : 'path'}: ${scalar(path)}`)),
+  ]),
+]
+
+const exclude = (): Lines => [
+  ...explanation('Files and folders to skip, in .gitignore syntax.'),
+  'exclude:',
+  ...disabled(['- "**/testdata/**"']),
+]
+
+const variables = ({ variables: names }: Survey): Lines => [
+  ...explanation('Values for ${NAME} placeholders.'),
+  'variables:',
+  ...indented(
+    disabled(names.length > 0 ? names.map((name) => `${scalar(name)}: ""`) : ['CLUSTER_DOMAIN: example.com']),
+  ),
+]
+
+const poolEntry = ({ count, milliCpu, memoryBytes, ephemeralBytes, zones, labels, resources }: NodePool): Lines => [
+  `- count: ${count}`,
+  `  cpu: ${cpuQuantity(milliCpu)}`,
+  `  memory: ${byteQuantity(memoryBytes)}`,
+  ...(ephemeralBytes ? [`  ephemeralStorage: ${byteQuantity(ephemeralBytes)}`] : []),
+  `  zones: [${zones.map(scalar).join(', ')}]`,
+  ...(Object.keys(labels).length > 0 ? [`  labels: ${mapping(labels)}`] : []),
+  ...(Object.keys(resources).length > 0 ? [`  resources: ${mapping(resources)}`] : []),
+]
+
+const cluster = ({ nodes, missing }: Survey): Lines => [
+  'cluster:',
+  ...indented([
+    ...explanation(
+      'These nodes are inferred from the manifests. Once you describe yours, a Pod that does not fit is an error.',
+    ),
+    'nodes:',
+    ...disabled(nodes.flatMap(poolEntry)),
+    ...explanation(
+      'What the cluster already has: manifests, CRDs, or the output of `kubectl get -o yaml`.',
+      'Once you list a path, an object that is neither there nor in the input is an error.',
+      ...(missing.length > 0 ? ['The manifests use these objects and custom resources without defining them:'] : []),
+      ...indented(missing.map((subject) => quoted(subject).slice(1, -1))),
+    ),
+    'existing:',
+    ...disabled(['- cluster-dump.yaml']),
+  ]),
+]
+
+const IMAGE_FIELDS = [
+  'startup: 20s                 # until it listens and its probes pass; or {from: 5s, to: 60s}',
+  'listens: [8080]              # default: the ports that the Pod, its probes and its Services name',
+  'onSigterm: {exitAfter: 5s}   # or ignore',
+  'memory: 300Mi',
+  'cpu: {startup: 1, idle: 50m}',
+  'needs: ["db:5432"]           # not ready while it cannot reach these',
+]
+
+const images = ({ images: names }: Survey): Lines => [
+  ...explanation(
+    `${names.length > 0 ? 'These images run' : 'Images that kubefold has no model of run'} as stand-ins that start at once, listen on their ports and pass their probes.`,
+    'Describe how yours behave, to test probes, limits and rollouts against that. A rule takes these fields:',
+    ...indented(IMAGE_FIELDS),
+  ),
+  'images:',
+  ...disabled(
+    (names.length > 0 ? names : ['registry.example.com/web']).map((name) => `- match: ${quoted(`${name}:*`)}`),
+  ),
+]
+
+const lints = (): Lines => [
+  ...explanation('Turn lints and groups of lints on or off. `kubefold check --list-lints` lists them.'),
+  'lints:',
+  ...indented(disabled(['latest-tag: "off"'])),
+]
+
+const scenarios = (): Lines => [
+  ...explanation(
+    'The scenarios that every check runs: all, or a list of drain, rollout, node-loss, zone-loss and re-apply.',
+  ),
+  ...disabled(['scenarios: all']),
+]
+
+const SECTIONS = [header, sources, exclude, variables, cluster, images, lints, scenarios]
+
+/** The paths of `survey` must be relative to the folder of the file. */
+export const configTemplate = (survey: Survey): string =>
+  `${SECTIONS.map((section) => section(survey).join('\n')).join('\n\n')}\n`
