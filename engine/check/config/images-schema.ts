@@ -53,6 +53,7 @@ export const imageRule = z
         description: 'An image reference in which `*` matches any characters.',
         examples: ['ghcr.io/acme/web:*'],
       }),
+    container: z.string().min(1).optional().describe('Restricts the rule to containers with this name.'),
     pull: z.literal('fails').optional().describe('The image cannot be pulled.'),
     startup: startup.optional().meta({
       description: 'The time until the container listens and its probes pass, or a range that a search varies.',
@@ -84,8 +85,9 @@ export const imageRule = z
       }),
   })
   .transform(
-    ({ match, pull, startup, listens, onSigterm, memory, cpu, needs }): ImageRule => ({
+    ({ match, container, pull, startup, listens, onSigterm, memory, cpu, needs }): ImageRule => ({
       match,
+      ...(container && { container }),
       ...(pull && { pull }),
       ...startup,
       ...(listens && { listens }),

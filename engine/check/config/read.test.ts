@@ -59,7 +59,7 @@ describe('a valid Config', () => {
   test('image rules have parsed durations and quantities', () => {
     const { images } = configOf(`images:
 - {match: a, startup: 1m30s, memory: 1Gi, cpu: {startup: 2, idle: 50m}, onSigterm: {exitAfter: 0}, listens: []}
-- {match: b, startup: {from: 5s, to: 1m}, cpu: 100m, onSigterm: ignore, needs: ['db:5432'], pull: fails}`)
+- {match: b, container: c, startup: {from: 5s, to: 1m}, cpu: 100m, onSigterm: ignore, needs: ['db:5432'], pull: fails}`)
     expect(images).toEqual([
       {
         match: 'a',
@@ -71,6 +71,7 @@ describe('a valid Config', () => {
       },
       {
         match: 'b',
+        container: 'c',
         startup: 60_000,
         minStartup: 5000,
         milliCpu: { startup: 100, idle: 100 },
