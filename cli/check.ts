@@ -7,7 +7,15 @@ import { manifestFiles, readStandardInput } from './check/files.ts'
 import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, timeoutOf } from './check/flags.ts'
 import { ABOUT, DETAILS } from './check/help.ts'
 import { choiceOf, listOfLints } from './check/lints.ts'
-import { annotations, exitCodeOf, reportFiles, reportJsonText, reportText, writeReports } from './check/report/index.ts'
+import {
+  annotations,
+  exitCodeOf,
+  reportFiles,
+  reportJsonText,
+  reportText,
+  sourceReader,
+  writeReports,
+} from './check/report/index.ts'
 import { type RunOptions, runCheckCommand } from './check/run.ts'
 import { EXIT, type Given, type Subcommand, UsageProblem } from './command.ts'
 
@@ -60,7 +68,8 @@ async function run(given: Given): Promise<number> {
   const report = await runCheckCommand(options)
   const exit = exitCodeOf(report, { strict: given.isOn('strict'), allowInconclusive: given.isOn('allow-inconclusive') })
   const isJson = given.isOn('json')
-  console.log(isJson ? reportJsonText(report, exit) : reportText(report, { exit, verbose: given.isOn('verbose') }))
+  const style = { exit, verbose: given.isOn('verbose'), readSource: sourceReader(options.stdin) }
+  console.log(isJson ? reportJsonText(report, exit) : reportText(report, style))
   if (process.env.GITHUB_ACTIONS === 'true' && !isJson) console.log(annotations(report).join('\n'))
   writeReports(files, report, exit)
   return exit

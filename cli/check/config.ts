@@ -2,8 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { type Config, DEFAULT_CONFIG } from '../../engine/check/config/config.ts'
-import { findingText } from '../../engine/check/manifests/finding.ts'
+import { decodeText } from '../../engine/check/sources/text.ts'
 import { UsageProblem } from '../command.ts'
+import { wantsColor } from './report/style.ts'
+import { findingsText } from './report/text.ts'
 
 export const CONFIG_FILES = ['kubefold.yaml', 'kubefold.yml'] as const
 
@@ -23,10 +25,9 @@ export function findConfig(paths: readonly string[]): string | undefined {
   )
 }
 
-function readText(file: string): string {
+function readBytes(file: string): Uint8Array {
   try {
-    const bytes = readFileSync(file)
-    return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8')
+    return readFileSync(file)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     const cause = code === 'ENOENT' ? 'it does not exist' : code === 'EISDIR' ? 'it is a folder' : message
@@ -38,10 +39,12 @@ function readText(file: string): string {
 export async function loadConfig(paths: readonly string[], explicitFile?: string): Promise<Config> {
   const file = explicitFile ?? findConfig(paths)
   if (file === undefined) return DEFAULT_CONFIG
-  const text = readText(file)
+  const text = decodeText(readBytes(file))
+  if (text === undefined) throw new UsageProblem(`cannot read the Config "${file}": it is not a text file`)
   // zod is slow to load, so only runs that have a Config pay for it.
   const { readConfig } = await import('../../engine/check/config/read.ts')
   const result = readConfig(text, file.split(sep).join('/'), { exists: existsSync })
   if ('config' in result) return result.config
-  throw new UsageProblem([`${file} is not a valid Config`, ...result.findings.map(findingText)].join('\n'))
+  const problems = findingsText(result.findings, { color: wantsColor(process.stderr) })
+  throw new UsageProblem(`${file} is not a valid Config\n\n${problems}\n`)
 }

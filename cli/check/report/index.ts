@@ -3,4 +3,5 @@ export { type ExitOptions, exitCodeOf } from '../../../engine/check/results/exit
 export { reportJson } from '../../../engine/check/results/json.ts'
 export { type ReportFile, reportFiles, reportJsonText, writeReports } from './files.ts'
 export { annotations } from './github.ts'
+export { sourceReader } from './source-lines.ts'
 export { reportText, type TextOptions } from './text.ts'

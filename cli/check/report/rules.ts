@@ -17,7 +17,22 @@ const REPRODUCE = 'The message of each result gives the cause and the fix. Run `
 const SUMMARIES: Readonly<Record<string, string>> = {
   manifest: 'A manifest cannot be read, is rejected by the API server, or does not become ready.',
   check: 'A Check is invalid, or one of its expectations does not hold.',
+  'api-warning': 'The API server accepts a manifest with a warning.',
+  assumption: 'The result rests on an assumption, and --no-assumptions was given.',
+  'duplicate-key': 'A YAML mapping has the same key twice.',
+  'duplicate-object': 'An object is defined twice.',
+  'ignored-content': 'A file has content that kubectl ignores.',
+  'invalid-check': 'A Check is invalid.',
+  'invalid-ignore-annotation': 'An ignore.kubefold annotation names no lint, or gives no reason.',
   'invalid-manifest': 'The API server rejects a manifest.',
+  'invalid-yaml': 'A file is not valid YAML or JSON.',
+  'lint-failed': 'A lint could not run.',
+  'missing-ingress-backend': 'An Ingress routes to a Service or port that does not exist.',
+  'missing-key': 'A Pod uses a key that its ConfigMap or Secret does not have.',
+  'missing-object': 'A manifest refers to an object that is not in the input.',
+  'no-endpoints': 'A Service has no endpoints.',
+  'not-an-object': 'A document is not a Kubernetes object.',
+  'too-large': 'An application has too many Pods to simulate.',
   'not-ready': 'An object does not become ready.',
 }
 

@@ -16,6 +16,7 @@ export interface FindingStyle {
 }
 
 const MAX_REPEATS = 4
+const MAX_DETAILED_REPEATS = 2
 const INDENT = '    '
 
 const indented = (lines: readonly string[]): Block => lines.map((line) => INDENT + line)
@@ -37,11 +38,12 @@ function explained(finding: Finding, { paint, sourceLines }: FindingStyle): Bloc
   return [...headlineLines(finding, paint), ...indented([...frame, ...because.flatMap(printableLines), ...fixLines])]
 }
 
-/** The other findings of a group, one line each. A message is repeated only if it differs. */
+/** The other findings of a group, one line each. If a lint fires often, the place and the object say enough. */
 function repeats([first, ...others]: readonly Finding[], paint: Paint): Block {
   const shown = others.length > MAX_REPEATS + 1 ? others.slice(0, MAX_REPEATS) : others
   const lines = shown.map(({ place, object, message }) => {
-    const parts = [placeText(place), object, message === first!.message ? '' : message]
+    const isObvious = message === first!.message || (first!.lint && others.length > MAX_DETAILED_REPEATS)
+    const parts = [placeText(place), object, isObvious ? '' : message]
     return `${paint('dim', 'Also')} ${printable(parts.filter(Boolean).join(': '))}`
   })
   const hidden = others.length - shown.length

@@ -1,5 +1,4 @@
 /** The report for the terminal. */
-import { readFileSync } from 'node:fs'
 import type { Finding } from '../../../engine/check/manifests/finding.ts'
 import type { ApplicationResult, Report } from '../../../engine/check/report.ts'
 import { exitCodeOf, outcomeAt } from '../../../engine/check/results/exit-code.ts'
@@ -8,6 +7,7 @@ import type { WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
 import { grouped } from '../../../engine/std/grouped.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
+import { lineReader, sourceReader } from './source-lines.ts'
 import { type Paint, painter, type Tone, wantsColor } from './style.ts'
 import { type Block, type FindingStyle, findingFormatter } from './text-findings.ts'
 import {
@@ -37,6 +37,7 @@ export interface TextOptions {
 }
 
 const LIST_WIDTH = 110
+const MAX_SINGLE_LINES = 4
 const MAX_SUBJECTS = 30
 const SIGNS: Readonly<Partial<Record<Tone, string>>> = { passed: '✓', error: '✗', inconclusive: '?' }
 
@@ -102,21 +103,21 @@ const checkBlock = (check: CheckResult, paint: Paint): Block => [
   ...check.expectations.map((expectation) => expectationLine(expectation, paint)),
 ]
 
-/** Joins items with commas, in lines of at most `LIST_WIDTH`. Items that contain commas get a line each. */
-function wrapped(items: readonly string[]): readonly string[] {
-  if (items.some((item) => item.includes(','))) return items
+/** A bulleted list. Short items share a line, unless commas in them would make that ambiguous. */
+function listLines(items: readonly string[]): readonly string[] {
+  const canShare = items.length > MAX_SINGLE_LINES && !items.some((item) => item.includes(','))
   const lines: string[] = []
   for (const item of items) {
-    if (lines.length > 0 && lines.at(-1)!.length + item.length + 2 <= LIST_WIDTH) lines.push(`${lines.pop()}, ${item}`)
-    else lines.push(item)
+    const fits = canShare && lines.length > 0 && lines.at(-1)!.length + item.length + 2 <= LIST_WIDTH
+    lines.push(fits ? `${lines.pop()}, ${item}` : `- ${item}`)
   }
   return lines
 }
 
 function subjectLines(subjects: readonly string[], { verbose, paint }: FindingStyle): Block {
   const hidden = verbose ? 0 : subjects.length - MAX_SUBJECTS
-  if (hidden <= 0) return wrapped(subjects.map(printable))
-  const shown = wrapped(subjects.slice(0, MAX_SUBJECTS).map(printable))
+  if (hidden <= 0) return listLines(subjects.map(printable))
+  const shown = listLines(subjects.slice(0, MAX_SUBJECTS).map(printable))
   return [...shown, paint('dim', `… and ${hidden} more (--verbose shows all)`)]
 }
 
@@ -124,16 +125,12 @@ function assumptionBlock(report: Report, style: FindingStyle): Block {
   const { paint } = style
   const topics = [...grouped(assumptionGroups(report), ({ topic }) => topic)].flatMap(([topic, groups]) => [
     `  ${paint('bold', topic)}`,
-    ...groups.flatMap(({ message, subjects }) =>
-      subjects.length === 1
-        ? [`    ${printable(`${subjects[0]}: ${message}`)}`]
-        : [
-            `    ${printable(message.replace(/\.$/, ''))}:`,
-            ...subjectLines(subjects, style).map((line) => `      ${line}`),
-          ],
-    ),
+    ...groups.flatMap(({ message, subjects }) => [
+      `    ${printable(message.charAt(0).toUpperCase() + message.slice(1))}`,
+      ...subjectLines(subjects, style).map((line) => `      ${line}`),
+    ]),
   ])
-  const hint = paint('dim', ' (describe the real thing in kubefold.yaml; `kubefold init` writes one)')
+  const hint = paint('dim', ' (to replace them with facts, run `kubefold init` and edit kubefold.yaml)')
   return topics.length > 0 ? [`${paint('bold', 'Assumptions')}${hint}`, ...topics] : []
 }
 
@@ -167,41 +164,38 @@ function summaryBlock(report: Report, exit: number, paint: Paint): Block {
   ]
 }
 
-function readFromDisk(file: string): string | undefined {
-  try {
-    const bytes = readFileSync(file)
-    return bytes.includes(0) ? undefined : bytes.toString('utf8')
-  } catch {
-    return undefined
-  }
-}
+const styleOf = ({
+  readSource = sourceReader(),
+  color = wantsColor(),
+  verbose = false,
+}: TextOptions): FindingStyle => ({
+  paint: painter(color),
+  verbose,
+  sourceLines: lineReader(readSource),
+})
 
-/** Environment files hold the values of generated Secrets, so they get no code frame. */
-function lineReader(readSource: (file: string) => string | undefined): FindingStyle['sourceLines'] {
-  const cache = new Map<string, readonly string[]>()
-  return (file) => {
-    if (/\.(env|properties)\b/.test(file)) return []
-    if (!cache.has(file)) cache.set(file, (readSource(file) ?? '').replace(/^\uFEFF/, '').split(/\r\n?|\n/))
-    return cache.get(file)!
-  }
-}
+const joined = (blocks: readonly Block[]): string =>
+  blocks
+    .filter((block) => block.length > 0)
+    .map((block) => block.map((line) => withoutWorkflowCommand(line.trimEnd())).join('\n'))
+    .join('\n\n')
+
+/** Findings alone, as the report shows them. */
+export const findingsText = (findings: readonly Finding[], options: TextOptions = {}): string =>
+  joined(findingFormatter(styleOf(options))(findings))
 
 export function reportText(report: Report, options: TextOptions = {}): string {
-  const { readSource = readFromDisk, color = wantsColor(), verbose = false, exit = exitCodeOf(report) } = options
   const { applications, checks } = report
-  const paint = painter(color)
-  const style = { paint, verbose, sourceLines: lineReader(readSource) }
+  const { exit = exitCodeOf(report) } = options
+  const style = styleOf(options)
+  const { paint } = style
   const format = findingFormatter(style)
-  const blocks = [
+  return joined([
     ...format(report.findings),
     ...applicationBlocks(report, format, paint),
     ...applications.map((application) => scenarioBlock(application, applications.length === 1, paint)),
     ...checks.flatMap((check) => [...format(check.findings), checkBlock(check, paint)]),
     assumptionBlock(report, style),
     [...skippedBlock(report, style), ...summaryBlock(report, exit, paint)],
-  ]
-  return blocks
-    .filter((block) => block.length > 0)
-    .map((block) => block.map((line) => withoutWorkflowCommand(line.trimEnd())).join('\n'))
-    .join('\n\n')
+  ])
 }

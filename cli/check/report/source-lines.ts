@@ -1,0 +1,32 @@
+/** The source text that code frames show. */
+import { readFileSync, statSync } from 'node:fs'
+import { STDIN_NAME } from '../../../engine/check/sources/discover.ts'
+import { decodeText } from '../../../engine/check/sources/text.ts'
+
+export type ReadSource = (file: string) => string | undefined
+
+/** Only regular files are read: opening a named pipe a second time would block. */
+function readFromDisk(file: string): string | undefined {
+  try {
+    return statSync(file).isFile() ? decodeText(readFileSync(file)) : undefined
+  } catch {
+    return undefined
+  }
+}
+
+export const sourceReader =
+  (stdin: string | Uint8Array = ''): ReadSource =>
+  (file) => {
+    if (file !== STDIN_NAME) return readFromDisk(file)
+    return typeof stdin === 'string' ? stdin : decodeText(stdin)
+  }
+
+/** Environment files hold the values of generated Secrets, so they have no lines to show. */
+export function lineReader(readSource: ReadSource): (file: string) => readonly string[] {
+  const cache = new Map<string, readonly string[]>()
+  return (file) => {
+    if (/\.(env|properties)\b[^/]*$/.test(file)) return []
+    if (!cache.has(file)) cache.set(file, (readSource(file) ?? '').split(/\r\n?|\n/))
+    return cache.get(file)!
+  }
+}
