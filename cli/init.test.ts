@@ -11,7 +11,7 @@ import { init } from './init.ts'
 
 const WEB = `apiVersion: v1
 kind: Pod
-metadata: {name: web}
+metadata: {name: web, labels: {team: '\${TEAM}'}}
 spec:
   nodeSelector: {spot: 'true'}
   containers:
@@ -72,6 +72,7 @@ test('the entries describe the repository, and are valid once enabled', () => {
   expect(readConfig(withEntriesEnabled(text))).toMatchObject({
     config: {
       sources: [{ chart: 'chart' }, { path: 'web app' }],
+      variables: { TEAM: '' },
       images: [{ match: 'registry.example.com:5000/acme/web:*' }],
       nodes: [{ milliCpu: 8000, labels: { spot: 'true' } }],
     },

@@ -6,6 +6,7 @@ import type { Paint, Tone } from './style.ts'
 const LINES_BEFORE = 2
 const LINES_AFTER = 1
 const MAX_WIDTH = 120
+const MINIFIED_LENGTH = 10_000
 
 const isSeparator = (line: string): boolean => /^---(\s|$)/.test(line)
 
@@ -21,6 +22,24 @@ function documentAround(lines: readonly string[], index: number): readonly [star
 const holdsSecret = (document: string): boolean =>
   /\bkind["']?\s*:?\s*["']?Secret(List)?\b|\bstringData\b|\bsecretGenerator\b/i.test(document) &&
   /\b(data|stringData|literals)\b|^kind:\s*["']?Secret/im.test(document)
+
+interface SourceDocument {
+  readonly start: number
+  readonly end: number
+  readonly hasSecret: boolean
+}
+
+/** The document of each file that was looked at last: a large List is one document with many findings. */
+const lastDocuments = new WeakMap<readonly string[], SourceDocument>()
+
+function documentAt(lines: readonly string[], index: number): SourceDocument {
+  const last = lastDocuments.get(lines)
+  if (last && last.start <= index && index < last.end) return last
+  const [start, end] = documentAround(lines, index)
+  const document = { start, end, hasSecret: holdsSecret(lines.slice(start, end).join('\n')) }
+  lastDocuments.set(lines, document)
+  return document
+}
 
 const CREDENTIAL = /(?:password|passwd|secret|token|credentials?|(?:api|access|private|secret)[_-]?key)/.source
 const CREDENTIAL_FIELD = new RegExp(`(${CREDENTIAL}["']?(?::\\s+|:(?=")|=))(?!(?:true|false)\\b|[{|>\\s]).+`, 'i')
@@ -46,14 +65,15 @@ function marker(line: string, column: number, offset: number): readonly [indent:
   return [' '.repeat(indent), '^'.repeat(printable(token?.[0] ?? '^').length)]
 }
 
-/** Empty if the line does not exist, or if its document holds a Secret. */
+/** Empty if the line is missing or minified, or if its document holds a Secret. */
 export function codeFrame(lines: readonly string[], place: Place, tone: Tone, paint: Paint): readonly string[] {
   const index = place.line - 1
-  if (!lines[index]?.trim()) return []
-  const [start, end] = documentAround(lines, index)
-  if (holdsSecret(lines.slice(start, end).join('\n'))) return []
+  const target = lines[index] ?? ''
+  if (target.length > MINIFIED_LENGTH || !target.trim() || isSeparator(target)) return []
+  const { start, end, hasSecret } = documentAt(lines, index)
+  if (hasSecret) return []
   const [first, last] = [Math.max(start, index - LINES_BEFORE), Math.min(end - 1, index + LINES_AFTER)]
-  const column = Math.min(Math.max(place.column - 1, lines[index].search(/\S/)), masked(lines, index).length)
+  const column = Math.min(Math.max(place.column - 1, target.search(/\S/)), masked(lines, index).length)
   const offset = column < MAX_WIDTH - 20 ? 0 : column - MAX_WIDTH / 2
   const gutter = (label: number | string): string =>
     paint('dim', `${String(label).padStart(Math.max(3, String(last + 1).length))} |`)

@@ -13,6 +13,7 @@ import {
   reportJson,
   reportJsonText,
   reportText,
+  sourceReader,
   type TextOptions,
   writeReports,
 } from './index.ts'
@@ -180,6 +181,23 @@ describe('the text', () => {
     expect(output.match(/Fix: .*/g)).toEqual(['Fix: Use 0 or more.', 'Fix: Pin a version.'])
     expect(output).toContain('warning: Deployment b/web')
     expect(output).toContain('✗ b: ')
+  })
+
+  test('no time to readiness is claimed if an object was rejected', () => {
+    expect(text(reportOf(ERROR))).not.toContain('ready after')
+    expect(text(reportOf({ ...ERROR, rule: 'scenario/drain' }))).toContain('ready after 12s')
+    expect(text(report({ findings: [ERROR] }))).toContain('Checked 1 file.')
+  })
+
+  test('errors and different API warnings are not folded', () => {
+    const apiWarning: Finding = { severity: 'warning', rule: 'api-warning', place: at(1), message: 'a is deprecated' }
+    const findings = [ERROR, { ...ERROR, place: at(5) }, apiWarning, { ...apiWarning, message: 'b is deprecated' }]
+    expect(text(reportOf(...findings)).match(/^web\.yaml:/gm)).toHaveLength(4)
+  })
+
+  test('standard input has code frames, also in UTF-16', () => {
+    const readSource = sourceReader(Buffer.from(`\uFEFF${SOURCE}`, 'utf16le'))
+    expect(text(reportOf({ ...ERROR, place: at(4, 3, '<stdin>') }), { readSource })).toContain('4 |   replicas: -1')
   })
 
   test('the summary names --strict if only warnings failed the run', () => {

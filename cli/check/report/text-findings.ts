@@ -72,7 +72,7 @@ export function findingFormatter(style: FindingStyle): (findings: readonly Findi
     return [
       ...unknown.map((group) => [...explained(group[0]!, style), ...repeats(group, paint)]),
       known.flatMap((group) => brief(group, paint)),
-      repeated > 0 ? [paint('dim', `${INDENT}${counted(repeated, 'finding')} reported above also found here.`)] : [],
+      repeated > 0 ? [paint('dim', `… and ${counted(repeated, 'finding')} already shown above.`)] : [],
     ]
   }
 }

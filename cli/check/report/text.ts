@@ -154,6 +154,14 @@ const offersScenarios = ({ applications, isStatic }: Report): boolean =>
   applications.every(({ scenarios }) => scenarios.length === 0) &&
   applications.some(({ objects }) => objects.some(({ object }) => WORKLOAD.test(object)))
 
+/** In a long report, the errors have scrolled out of view. */
+function failedApplications({ applications }: Report, style: FindingStyle): Block {
+  const failed = applications.filter(({ findings }) => worstOf(findings) === 'error').map(({ name }) => name)
+  if (applications.length < 2 || failed.length === 0) return []
+  const title = `${failed.length} of ${applications.length} applications failed`
+  return [style.paint('bold', title), ...subjectLines(failed, style).map((line) => `  ${line}`)]
+}
+
 function summaryBlock(report: Report, exit: number, paint: Paint): Block {
   const outcome = outcomeAt(report, exit)
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
@@ -196,6 +204,7 @@ export function reportText(report: Report, options: TextOptions = {}): string {
     ...applications.map((application) => scenarioBlock(application, applications.length === 1, paint)),
     ...checks.flatMap((check) => [...format(check.findings), checkBlock(check, paint)]),
     assumptionBlock(report, style),
+    failedApplications(report, style),
     [...skippedBlock(report, style), ...summaryBlock(report, exit, paint)],
   ])
 }

@@ -56,35 +56,43 @@ export function verdictText(report: Report, exit: number): string {
   return counts.length > 0 ? `${word}: ${counts.join(', ')}` : word
 }
 
-function readinessText(objects: ApplicationResult['objects'], readyAfter: Millis | undefined): string | undefined {
+const isDeployError = (finding: Finding): boolean =>
+  levelOf(finding) === 'error' && !finding.rule?.startsWith('scenario/')
+
+/** After an error the time would mislead, since it covers only the objects that were accepted. */
+function readinessText(applications: readonly ApplicationResult[], readyAfter: Millis | undefined): string | undefined {
+  const objects = applications.flatMap((application) => application.objects)
   const unready = objects.filter(({ verdict }) => verdict === 'not ready').length
   if (unready > 0) return `${unready} not ready`
-  return readyAfter === undefined || objects.length === 0 ? undefined : `ready after ${roundedTime(readyAfter)}`
+  const isComplete = objects.length > 0 && !applications.some(({ findings }) => findings.some(isDeployError))
+  return isComplete && readyAfter !== undefined ? `ready after ${roundedTime(readyAfter)}` : undefined
 }
 
 /** `12 objects, 3 nodes, ready after 23s, 1 warning` */
-export const applicationText = ({ objects, nodes, readyAfter, findings }: ApplicationResult): string =>
-  present([
-    counted(objects.length, 'object'),
+export function applicationText(application: ApplicationResult): string {
+  const { objects, nodes, readyAfter, findings } = application
+  return present([
+    (objects.length > 0 || findings.length === 0) && counted(objects.length, 'object'),
     nodes > 0 && objects.length > 0 && counted(nodes, 'node'),
-    readinessText(objects, readyAfter),
+    readinessText([application], readyAfter),
     ...findingCounts(findings),
   ]).join(', ')
+}
 
 /** `Checked 12 objects from 5 files on 3 nodes: ready after 23s (simulated, seed 1).` */
 export function scopeText(report: Report): string {
   const { applications, checks, files, seed, isStatic } = report
   const objects = applications.flatMap((application) => application.objects)
   const what = present([
-    (objects.length > 0 || checks.length === 0) && counted(objects.length, 'object'),
+    objects.length > 0 && counted(objects.length, 'object'),
     checks.length > 0 && counted(checks.length, 'Check'),
   ]).join(' and ')
   const where = applications.length > 1 ? ` in ${applications.length} applications` : ''
-  const scope = `Checked ${what} from ${counted(files, 'file')}${where}`
+  const scope = `Checked ${what && `${what} from `}${counted(files, 'file')}${where}`
   if (isStatic) return `${scope}, without simulating (--static).`
   if (objects.length + checks.length === 0) return `${scope}.`
   const nodes = applications.length === 1 && objects.length > 0 ? ` on ${counted(applications[0]!.nodes, 'node')}` : ''
-  const readiness = readinessText(objects, readyAfterOf(report))
+  const readiness = readinessText(applications, readyAfterOf(report))
   return `${scope}${nodes}${readiness ? `: ${readiness}` : ''} (simulated, seed ${seed}).`
 }
 
@@ -171,16 +179,17 @@ export function assumptionGroups(report: Report): readonly AssumptionGroup[] {
 export const skippedText = ({ skipped }: Report): string =>
   `Skipped ${counted(new Set(skipped.map(({ file }) => file)).size, 'file')}`
 
-/** Warnings and notes of one lint or rule form a group. Every other finding is a group of its own. */
+/** Findings that have the same explanation form a group. */
 export function foldedGroups(findings: readonly Finding[]): readonly (readonly Finding[])[] {
   const positions = new Map(findings.map((finding, index) => [finding, String(index)]))
   return [...grouped(findings, (finding) => foldKey(finding) ?? positions.get(finding)!).values()]
 }
 
-/** Scenario findings are never folded: each has its own cause and timeline. */
+/** Scenario findings are never folded, since each has its own timeline. The errors of `--no-assumptions` are. */
 export function foldKey(finding: Finding): string | undefined {
-  const { lint, rule, fix } = finding
+  const { lint, rule, message, because, fix } = finding
   const level = levelOf(finding)
+  if (rule === 'assumption') return `${rule} ${because}`
   if (level === 'error' || level === 'inconclusive' || rule?.startsWith('scenario/')) return undefined
-  return lint ? `${level} ${lint}` : rule && `${level} ${rule} ${fix}`
+  return `${level} ${lint ?? `${rule} ${fix ?? message}`}`
 }
