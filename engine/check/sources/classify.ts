@@ -144,3 +144,10 @@ export function classifyFile(path: string, text: string, isNamed: boolean): Sour
   const skipped = [...new Set(reasons)].flatMap((reason) => (reason ? [{ file: path, reason }] : []))
   return { path, text, manifests, findings, skipped, hasCheck }
 }
+
+/** The other documents of a file that holds a Check, for a file that is named as a source of manifests. */
+export const withoutChecks = (file: SourceFile): SourceFile => ({
+  ...file,
+  manifests: file.manifests.filter(({ object }) => !isCheckDocument(object)),
+  hasCheck: false,
+})

@@ -5,7 +5,7 @@ import { type Config, DEFAULT_CONFIG, type SourceConfig } from '../config/config
 import type { Finding } from '../manifests/finding.ts'
 import type { Application, Loaded, Skipped, SourceType } from './application.ts'
 import { chartField, localDependencies } from './chart-files.ts'
-import { classifyFile, type SourceFile, skippedFile } from './classify.ts'
+import { classifyFile, type SourceFile, skippedFile, withoutChecks } from './classify.ts'
 import { matches, type Rules, rulesOf } from './exclusions.ts'
 import { type FileTree, isFolder } from './file-tree.ts'
 import { fluxSettings } from './flux.ts'
@@ -57,7 +57,7 @@ interface Context {
 
 const MEBIBYTE = 1024 * 1024
 
-function readFile({ files, options }: Context, path: string, isNamed: boolean): SourceFile {
+function readFile({ files, options, source }: Context, path: string, isNamed: boolean): SourceFile {
   const unusable = (reason: string): SourceFile =>
     isNamed
       ? files.reject(`"${path}" is ${reason}. Leave it out, or name a smaller text file`)
@@ -66,7 +66,9 @@ function readFile({ files, options }: Context, path: string, isNamed: boolean): 
   if (path !== STDIN_NAME && (files.stat(path)?.size ?? 0) > YAML_LIMIT) return unusable(tooLarge)
   const content = path === STDIN_NAME ? (options.stdin ?? '') : files.read(path)
   const text = typeof content === 'string' ? content : decodeText(content)
-  return text === undefined ? unusable('not a text file') : classifyFile(path, text, isNamed)
+  if (text === undefined) return unusable('not a text file')
+  const file = classifyFile(path, text, isNamed)
+  return source && isNamed ? withoutChecks(file) : file
 }
 
 /** The chart that a template, a values file or a Chart.yaml belongs to. */

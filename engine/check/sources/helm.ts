@@ -8,12 +8,12 @@ import { capabilitiesWith, rendered } from '../../helm/render-release.ts'
 import { drawing } from '../../std/draw.ts'
 import { isFault, orFault } from '../../std/go-template/fault.ts'
 import type { ValueMap } from '../../std/go-template/values.ts'
-import { isMap } from '../../std/tree.ts'
+import { isMap, treeAt } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { failed, type Loaded, notChecked } from './application.ts'
-import { type ChartFile, type ChartFiles, readArchive, readChart } from './chart-files.ts'
+import { type ChartFile, type ChartFiles, chartField, readArchive, readChart } from './chart-files.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { RENDER_TIME } from './offline-client.ts'
 import { join } from './paths.ts'
@@ -68,17 +68,19 @@ function withPlaceholders(chart: Chart, placeholders: Map<Chart['raw'], Dependen
 
 const allCharts = (chart: Chart): readonly Chart[] => [chart, ...chart.parts.flatMap(allCharts)]
 
-function missingDependency({ path, files, head }: Source, { name, repository = '' }: Dependency): Finding {
-  const heads = [...files]
-    .filter(([inner]) => /(^|\/)(Chart|requirements)\.yaml$/.test(inner))
-    .sort(([a], [b]) => a.length - b.length)
-  const owner = heads
+/** The outermost Chart.yaml or requirements.yaml on disk that lists a dependency. */
+function declaringFile(files: ChartFiles, name: string): ChartFile | undefined {
+  const heads = [...files].filter(([path, { source }]) => source && /(^|\/)(Chart|requirements)\.yaml$/.test(path))
+  const declares = ({ text }: ChartFile): boolean =>
+    [chartField(text, 'dependencies')].flat().some((entry) => treeAt(entry, 'name') === name)
+  return heads
+    .sort(([a], [b]) => a.split('/').length - b.split('/').length)
     .map(([, file]) => file)
-    .find(
-      ({ text, source }) =>
-        source &&
-        new RegExp(`name: ["']?${name.replace(/\W/g, '.')}["']?\\s`).test(text.slice(text.indexOf('dependencies:'))),
-    )
+    .find(declares)
+}
+
+function missingDependency({ path, files, head }: Source, { name, repository = '' }: Dependency): Finding {
+  const owner = declaringFile(files, name)
   const place = placeOfTexts(owner?.source ?? head, owner?.text ?? '', ['dependencies:', name])
   if (repository === '' || repository.startsWith('file://')) {
     const message = `dependency "${name}" is not in ${repository || 'charts/'}`

@@ -42,7 +42,15 @@ function referenceFinding(files: FileTree, root: string, reference: Reference): 
 const CONTEXT =
   /^[\s\S]*(?:recursed accumulation of path|couldn't make target for path|recursed merging from path) '([^']*)': /
 const NOISE =
-  /accumulating (resources|components): |accumulation err='|accumulateDirectory: "|': must build at directory: '[^']*': file is not directory|"$/g
+  /accumulating (resources|components): |accumulation err='|accumulateDirectory: |': must build at directory: '[^']*': file is not directory/g
+
+/** The error of a Component is nested in that of its user as a quoted string. */
+function unquoted(error: string): string {
+  const [, before, quoted] = /^([\s\S]*?accumulateDirectory: )"([\s\S]*)"$/.exec(error) ?? []
+  return quoted === undefined
+    ? error
+    : before + unquoted(quoted.replace(/\\(.)/g, (_, next) => (next === 'n' ? '\n' : next)))
+}
 
 /** The line of a kustomization that an error is most likely about. */
 function placeOfCause(file: string, text: string, cause: string): Place {
@@ -58,8 +66,9 @@ function buildFindings(
   client: OfflineClient,
   root: string,
   references: readonly Reference[],
-  error: string,
+  reported: string,
 ): readonly Finding[] {
+  const error = unquoted(reported)
   const inner = CONTEXT.exec(error)?.[1]
   const file =
     kustomizationFile(files, inner ? client.shownPath(inner) : root) ?? kustomizationFile(files, root) ?? root

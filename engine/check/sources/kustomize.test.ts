@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest'
+import { placeText } from '../manifests/finding.ts'
+import { fieldPath } from '../manifests/manifest.ts'
+import { configMap, deployment, findingsOf, layoutOf, load, type Repository } from './fixtures.ts'
+
+const BASE = { 'base/kustomization.yaml': 'resources: [web.yaml]', 'base/web.yaml': deployment('web') }
+
+const overlay = (text: string, more: Repository = {}): Repository => ({
+  ...BASE,
+  'prod/kustomization.yaml': `resources:\n- ../base\n${text}`,
+  ...more,
+})
+
+const placeOf = (repository: Repository, field: string): string =>
+  placeText(load(repository, { paths: ['prod'] }).applications[0]!.manifests[0]!.placeOf(fieldPath(field)))
+
+const SIDECAR = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  template:
+    spec:
+      containers:
+      - name: proxy
+        image: envoy
+`
+
+test('bases, Components and patches are not applications', () => {
+  const repository = overlay('components: [../extra]\npatches: [{path: sidecar.yaml}]', {
+    'prod/sidecar.yaml': SIDECAR,
+    'prod/unused.yaml': SIDECAR,
+    'extra/kustomization.yaml': 'kind: Component\nresources: [extra.yaml]',
+    'extra/extra.yaml': configMap('extra'),
+  })
+  const layout = { prod: ['ConfigMap/extra', 'Deployment/web'] }
+  expect(layoutOf(load(repository))).toEqual(layout)
+  expect(load(repository).skipped).toEqual([{ file: 'prod/unused.yaml', reason: 'not listed in any kustomization' }])
+  expect(layoutOf(load(repository, { paths: ['prod/sidecar.yaml'] }))).toEqual(layout)
+})
+
+test('a field is located in the kustomization that set it, and other fields in the base', () => {
+  const repository = overlay('namePrefix: x-\nreplicas:\n- name: web\n  count: -1\nimages:\n- {name: nginx, newTag: a}')
+  expect(placeOf(repository, 'spec.replicas')).toBe('prod/kustomization.yaml:5:3')
+  expect(placeOf(repository, 'spec.template.spec.containers[0].image')).toBe('prod/kustomization.yaml:8:3')
+  expect(placeOf(repository, 'spec.selector')).toBe('base/web.yaml:7:3')
+  expect(placeOf(repository, '')).toBe('base/web.yaml:1:1')
+})
+
+test('containers are located by name after a patch has reordered them', () => {
+  const repository = overlay('patches: [{path: sidecar.yaml}]', { 'prod/sidecar.yaml': SIDECAR })
+  expect(placeOf(repository, 'spec.template.spec.containers[0].image')).toBe('prod/sidecar.yaml:9:9')
+  expect(placeOf(repository, 'spec.template.spec.containers[1].image')).toBe('base/web.yaml:13:9')
+})
+
+test('a field is located in an inline JSON patch', () => {
+  const patch =
+    'patches:\n- target: {kind: Deployment}\n  patch: |\n    - op: replace\n      path: /spec/replicas\n      value: -1'
+  expect(placeOf(overlay(patch), 'spec.replicas')).toBe('prod/kustomization.yaml:7:7')
+})
+
+test.each([
+  [
+    'a missing resource',
+    overlay('- gone.yaml'),
+    /^prod\/kustomization.yaml:3:3 error resources: "gone.yaml" does not exist/,
+  ],
+  [
+    'a remote base',
+    overlay('- https://example.com/x?ref=v1'),
+    /^prod\/kustomization.yaml:3:3 inconclusive .* is remote/,
+  ],
+  ['a remote chart', overlay('helmCharts:\n- {name: db, repo: oci://example.com}'), /:4:3 inconclusive .* is remote/],
+  [
+    'a file that git ignores',
+    overlay('secretGenerator:\n- {name: s, envs: [s.env]}', { 'prod/.gitignore': '*.env' }),
+    /:4:3 inconclusive/,
+  ],
+  [
+    'a plugin',
+    overlay('generators: [g.yaml]', { 'prod/g.yaml': 'apiVersion: viaduct.ai/v1\nkind: ksops\nmetadata: {name: g}' }),
+    /inconclusive .* plugins/,
+  ],
+  ['a misspelled field', overlay('namspace: x'), /^prod\/kustomization.yaml:3:1 error .*unknown field "namspace"/],
+  [
+    'a syntax error in a base',
+    overlay('', { 'base/web.yaml': 'kind: Pod\nmetadata:\n\tname: a' }),
+    /^base\/web.yaml:3:\d+ error/,
+  ],
+  [
+    'a patch without a target',
+    overlay('patches:\n- path: p.yaml', { 'prod/p.yaml': SIDECAR.replace('web', 'api') }),
+    /^prod\/kustomization.yaml:4:3 error/,
+  ],
+  ['a cycle', overlay('', { 'base/kustomization.yaml': 'resources: [../prod]' }), /error .*cycle detected/],
+])('%s is reported at its line', (_, repository, expected) => {
+  expect(findingsOf(load(repository))[0]).toMatch(expected)
+})
+
+test('a local chart in helmCharts is rendered as part of the kustomization', () => {
+  const sources = load({
+    'app/kustomization.yaml': 'helmCharts: [{name: c, releaseName: r, valuesInline: {name: given}}]',
+    'app/charts/c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 1.0.0',
+    'app/charts/c/values.yaml': 'name: default',
+    'app/charts/c/templates/c.yaml': configMap('{{ .Values.name }} '),
+  })
+  expect(layoutOf(sources)).toEqual({ app: ['ConfigMap/given'] })
+})
+
+test('a Flux Kustomization gives its folder a namespace and variables', () => {
+  const spec = 'spec: {path: ./base, targetNamespace: shop, postBuild: {substitute: {NAME: web}}}'
+  const { applications } = load({
+    ...BASE,
+    'base/web.yaml': deployment('web').replace('name: web', 'name: $NAME'),
+    'cluster/apps.yaml': `apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\n${spec}`,
+  })
+  expect(applications[0]!.manifests[0]!.object.metadata).toEqual({ name: 'web', namespace: 'shop' })
+})
