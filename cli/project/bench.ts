@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { buildSync } from 'esbuild'
 import { startProgress } from '../progress.ts'
+import { CHECK_GOALS } from './bench-check.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const YARDSTICKS = process.env.YARDSTICKS ?? join(ROOT, '../shared/bench')
@@ -26,6 +27,11 @@ Measures the engine and prints how it stands to its goals:
   G7    heap for each running Pod of the large cluster, everything included
   G9    property runs a second: 3 nodes, 10 Pods, 200 facts, every invariant
   size  what must be loaded before a cluster runs: bundled, minified and compressed
+
+  static     kubefold check --static on 1,995 objects against kube-score, which must be on PATH
+  check      kubefold check on the same objects against kube-score
+  growth     kubefold check on 1,995 objects against 490
+  scenarios  kubefold check --scenarios all against a plain check, on 35 objects
 
   --only LIST   only these, separated by commas
   --json        one JSON object on standard output: {"G1": ratio, ...}
@@ -58,11 +64,11 @@ interface Result {
 }
 
 /** Undefined result: it could not be measured, and `details` says why. */
-type Measured = Result | { readonly value: undefined; readonly details: string }
+export type Measured = Result | { readonly value: undefined; readonly details: string }
 
 type Say = (text: string) => void
 
-interface Goal {
+export interface Goal {
   readonly name: string
   readonly title: string
   readonly unit: string
@@ -297,6 +303,7 @@ const GOALS: readonly Goal[] = [
     better: 'lower',
     measure: engineSize,
   },
+  ...CHECK_GOALS,
 ]
 
 // ---- the report ----

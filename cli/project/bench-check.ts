@@ -1,0 +1,98 @@
+/** The benchmark goals of `kubefold check`. Each figure is the CPU time of a whole command, including its start-up. */
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { shops } from '../../tests/bench/shop.ts'
+import type { Goal, Measured } from './bench.ts'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+const COPIES = 57
+const FEW_COPIES = 14
+
+function manifestFile(copies: number): string {
+  const folder = join(ROOT, 'dist/bench')
+  const file = join(folder, `shops-${copies}.yaml`)
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(file, shops(copies, 'namespaces'))
+  return file
+}
+
+interface Command {
+  readonly name: string
+  readonly argv: readonly string[]
+}
+
+const kubefold = (copies: number, ...flags: readonly string[]): Command => ({
+  name: ['check', ...flags, `on ${copies * 35} objects`].join(' '),
+  argv: [process.execPath, join(ROOT, 'cli/bin/kubefold.js'), 'check', manifestFile(copies), ...flags],
+})
+
+const kubeScore = (): Command => ({ name: 'kube-score', argv: ['kube-score', 'score', manifestFile(COPIES)] })
+
+/** The shell's `times` counts the children of a command too. Exit code 1 means findings, for both tools. */
+function cpuSeconds({ name, argv }: Command): number {
+  const script = '"$@" >/dev/null 2>&1; code=$?; times; exit $code'
+  const { stdout, status } = spawnSync('sh', ['-c', script, 'sh', ...argv], { encoding: 'utf8' })
+  if (status !== 0 && status !== 1) throw new Error(`${name} exited with ${status}`)
+  const children = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].slice(2)
+  return children.reduce((sum, [, minutes, seconds]) => sum + Number(minutes) * 60 + Number(seconds), 0)
+}
+
+type Say = (text: string) => void
+
+/** The best CPU time of two commands, which run in turn. */
+function compare(one: Command, other: Command, rounds: number, say: Say): Measured {
+  const times = Array.from({ length: rounds }, (_item, round) =>
+    [one, other].map((command) => {
+      say(`${command.name}, round ${round + 1} of ${rounds}`)
+      return cpuSeconds(command)
+    }),
+  )
+  const [first, second] = [0, 1].map((side) => Math.min(...times.map((round) => round[side]!))) as [number, number]
+  return { value: first / second, details: `${one.name} ${first.toFixed(2)} s, ${other.name} ${second.toFixed(2)} s` }
+}
+
+function againstKubeScore(command: Command, rounds: number, say: Say): Measured {
+  if (spawnSync('kube-score', ['version']).error)
+    return { value: undefined, details: 'not measured: kube-score is not on PATH' }
+  return compare(command, kubeScore(), rounds, say)
+}
+
+const ratio = { unit: 'x', better: 'lower' } as const
+
+export const CHECK_GOALS: readonly Goal[] = [
+  {
+    ...ratio,
+    name: 'static',
+    title: 'check --static against kube-score',
+    must: 4,
+    stretch: 2,
+    measure: async ({ rounds }, say) => againstKubeScore(kubefold(COPIES, '--static'), rounds, say),
+  },
+  {
+    ...ratio,
+    name: 'check',
+    title: 'check against kube-score',
+    must: 15,
+    stretch: 8,
+    measure: async ({ rounds }, say) => againstKubeScore(kubefold(COPIES), rounds, say),
+  },
+  {
+    ...ratio,
+    name: 'growth',
+    title: 'check on 4.07 times the input',
+    must: 4.07,
+    stretch: 3,
+    measure: async ({ rounds }, say) => compare(kubefold(COPIES), kubefold(FEW_COPIES), rounds, say),
+  },
+  {
+    ...ratio,
+    name: 'scenarios',
+    title: '--scenarios all against check',
+    must: 20,
+    stretch: 5,
+    measure: async ({ rounds }, say) => compare(kubefold(1, '--scenarios', 'all'), kubefold(1), rounds, say),
+  },
+]
