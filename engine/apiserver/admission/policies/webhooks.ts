@@ -213,7 +213,8 @@ function refusal({ name }: Webhook, { status = {} }: Reviewed): Status {
 
 /** In which version a webhook wants to be asked; undefined when it does not; or a refusal. */
 function versionFor(webhook: Webhook, told: Told): ServedKind | Status | undefined {
-  const version = matchedVersion(webhook, told)
+  // Unlike a policy binding, a webhook without rules matches no request.
+  const version = webhook.rules ? matchedVersion(webhook, told) : undefined
   if (!version || !webhook.matchConditions?.length) return version
   const holds = conditionsHold(conditionsFor(webhook), namesFor(told, version))
   if (typeof holds === 'boolean') return holds ? version : undefined
