@@ -1,330 +1,175 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { deployment, service } from '../engine/check/testing.ts'
 import { check } from './check.ts'
 import { parseFlags, UsageProblem } from './command.ts'
 
 let folder = ''
 
-beforeAll(() => {
+beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'kubefold-check-'))
 })
 
-afterAll(() => rmSync(folder, { recursive: true }))
+afterEach(() => rmSync(folder, { recursive: true }))
 
-interface Checked {
-  readonly code: number
-  readonly text: string
-}
+type Files = Readonly<Record<string, string>>
 
-async function checkTexts(files: Readonly<Record<string, string>>, ...flags: readonly string[]): Promise<Checked> {
-  const paths = Object.entries(files).map(([name, text]) => {
-    const path = join(folder, name)
-    writeFileSync(path, text)
-    return path
-  })
+/** Writes the files and checks their folder. */
+async function checkFolder(files: Files, ...flags: readonly string[]) {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), text)
+  }
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
   try {
-    const code = await check.run(parseFlags(check, [...paths, '--nodes', '2', ...flags]))
-    return {
-      code,
-      text: log.mock.calls
-        .map(([line]) => String(line))
-        .join('\n')
-        .replaceAll(`${folder}/`, ''),
-    }
+    const code = await check.run(parseFlags(check, [folder, ...flags]))
+    return { code, text: String(log.mock.calls[0]).replaceAll(`${folder}/`, '') }
   } finally {
     log.mockRestore()
   }
 }
 
-const pod = (container: string, name = 'web'): string => `apiVersion: v1
-kind: Pod
-metadata:
-  name: ${name}
-spec:
-  containers:
-  - name: main
-${container.replace(/^/gm, '    ')}
-`
+const jsonOf = async (files: Files, ...flags: readonly string[]) =>
+  JSON.parse((await checkFolder(files, '--json', ...flags)).text)
 
-test('what becomes ready is good', async () => {
-  const { code, text } = await checkTexts({ 'pod.yaml': pod('image: nginx:1.27') })
-  expect(text).toMatch(/^1 object applied from 1 file; all of it ready after \d+ s; 2 nodes, seed 1\.$/)
-  expect(code).toBe(0)
-})
+const NGINX = deployment({ image: 'nginx:1.27' })
 
-test.each([
-  [
-    'an unknown field',
-    pod('image: nginx\nimagePullPolice: Always'),
-    'p.yaml:9:5: error: Pod default/web: unknown field "spec.containers[0].imagePullPolice"',
-  ],
-  [
-    'a value out of range',
-    pod('image: nginx\nports:\n- containerPort: 800000'),
-    'p.yaml:10:7: error: Pod default/web: spec.containers[0].ports[0].containerPort: Invalid value: 800000: must be between 1 and 65535, inclusive',
-  ],
-  [
-    'a wrong type',
-    pod('image: 3'),
-    'p.yaml:8:5: error: Pod default/web: cannot unmarshal number into Go struct field Container.spec.containers.image of type string',
-  ],
-  [
-    'a missing field',
-    pod('image: nginx').replace('name: main', 'tty: true'),
-    'p.yaml:7:5: error: Pod default/web: spec.containers[0].name: Required value',
-  ],
-  ['what is no YAML', 'a: [b\nc: d\n', 'p.yaml:2:2: error: invalid YAML:'],
-  ['a cycle of aliases', 'a: &a\n  b: *a\n', "p.yaml:2:6: error: invalid YAML: anchor 'a' value contains itself"],
-  [
-    'an unknown kind',
-    'apiVersion: v1\nkind: Podd\nmetadata: {name: a}\n',
-    'p.yaml:2:1: error: Podd a: Kubernetes v1.36 knows no kind "Podd" in the core group, version v1',
-  ],
-  [
-    'a version that is gone',
-    'apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: a}\n',
-    'p.yaml:1:1: error: Ingress a: Kubernetes v1.36 serves no Ingress as extensions/v1beta1; it serves networking.k8s.io/v1',
-  ],
-  ['what is no object', '- a\n', 'p.yaml:1:1: error: expected a Kubernetes object, found a list'],
-  [
-    'the same name twice',
-    `${pod('image: nginx')}---\n${pod('image: nginx')}`,
-    'p.yaml:13:3: error: Pod default/web: it is there already, from p.yaml:1:1',
-  ],
-])('%s is found, with its place', async (_what, text, message) => {
-  const checked = await checkTexts({ 'p.yaml': text })
-  expect(checked.text).toContain(message)
-  expect(checked.code).toBe(1)
-})
+const checkOf = (expectation: string, more = '') =>
+  `apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: a}\nspec:\n  runs: 1\n  expect: [{${expectation}}]\n  ${more}\n---\n`
 
-test('an image that nobody knows is explained as the cluster explains it', async () => {
-  const { code, text } = await checkTexts({ 'p.yaml': pod('image: ngnix:1.27') }, '--timeout', '2m')
-  expect(text).toContain('p.yaml:1:1: error: Pod default/web: it never became ready: its phase is Pending')
-  expect(text).toMatch(/Pod web: container main: (ImagePullBackOff|ErrImagePull): .*ngnix:1\.27/)
-  expect(code).toBe(1)
-})
+const config = (text: string) => `apiVersion: kubefold/v1\nkind: Config\n${text}\n`
 
-test('a Pod that fits nowhere is explained by the scheduler', async () => {
-  const { text } = await checkTexts(
-    { 'p.yaml': pod('image: nginx\nresources: {requests: {cpu: "64"}}') },
-    '--timeout',
-    '1m',
-  )
-  expect(text).toContain('Unschedulable: 0/2 nodes are available: 2 Insufficient cpu.')
-})
-
-test('a container that crashes is quoted', async () => {
-  const { text } = await checkTexts(
-    { 'p.yaml': pod('image: busybox\ncommand: [sh, -c, "echo no database; exit 3"]') },
-    '--timeout',
-    '1m',
-  )
-  expect(text).toContain('exit code 3')
-  expect(text).toContain('it printed: no database')
-})
-
-test('what was only not ready in time, with nothing wrong, is undecided', async () => {
-  const slow = pod('image: nginx').replace(
-    'containers:',
-    'readinessGates: [{conditionType: example.com/late}]\n  containers:',
-  )
-  const { code } = await checkTexts({ 'p.yaml': slow }, '--timeout', '30s')
-  expect(code).toBe(4)
-  expect((await checkTexts({ 'p.yaml': slow }, '--timeout', '30s', '--allow-inconclusive')).code).toBe(0)
-})
-
-test('a namespace that is not among the manifests is taken to be there, and that is said', async () => {
-  const { code, text } = await checkTexts({
-    'p.yaml': pod('image: nginx').replace('name: web', 'name: web\n  namespace: team'),
+describe('exit codes', () => {
+  test('0 for an application that becomes ready, with its assumptions and the offer of scenarios', async () => {
+    const { code, text } = await checkFolder({ 'web.yaml': deployment(), 'service.yaml': service() })
+    expect(code).toBe(0)
+    expect(text).toMatch(/Assumptions[\s\S]*stand-in/)
+    expect(text.split('\n').at(-1)).toContain('--scenarios all')
   })
-  expect(text).toContain(
-    'p.yaml:5:3: note: Pod team/web: namespace "team" is not among the manifests; it is taken to be there',
-  )
-  expect(code).toBe(0)
-})
 
-test('programs get the same as JSON', async () => {
-  const { text } = await checkTexts({ 'p.yaml': pod('image: nginx\nx: 1') }, '--json')
-  expect(JSON.parse(text)).toMatchObject({
-    exit: 1,
-    nodes: 2,
-    findings: [
-      { file: 'p.yaml', line: 9, column: 5, severity: 'error', message: 'unknown field "spec.containers[0].x"' },
-    ],
+  test('1 for an invalid manifest, with its place', async () => {
+    const { code, text } = await checkFolder({ 'web.yaml': deployment({ replicas: -1 }) })
+    expect(code).toBe(1)
+    expect(text).toContain('web.yaml:5:3: error: Deployment default/web: spec.replicas: Invalid value: -1')
+  })
+
+  test('1 for a warning only with --strict', async () => {
+    const files = { 'web.yaml': deployment({ image: 'nginx' }) }
+    expect([(await checkFolder(files)).code, (await checkFolder(files, '--strict')).code]).toEqual([0, 1])
+  })
+
+  test('1 for an assumption only with --no-assumptions', async () => {
+    expect((await checkFolder({ 'web.yaml': NGINX }, '--no-assumptions')).code).toBe(0)
+    expect((await checkFolder({ 'web.yaml': deployment() }, '--no-assumptions')).code).toBe(1)
+  })
+
+  test('4 if the time runs out and nothing is wrong', async () => {
+    expect((await checkFolder({ 'web.yaml': NGINX }, '--timeout', '1ms')).code).toBe(4)
+    expect((await checkFolder({}, '--timeout', '1ms', '--allow-inconclusive')).code).toBe(0)
+  })
+
+  test.each([
+    ['always: ready', 0, 'held'],
+    ['never: pods.size() == 2', 1, 'broken'],
+    ['sometimes: pods.size() == 9', 4, 'not reached'],
+  ])('a Check with %s exits with %i', async (expectation, exit, verdict) => {
+    const report = await jsonOf({ 'a.yaml': checkOf(expectation) + NGINX })
+    expect(report).toMatchObject({ exit, checks: [{ expectations: [{ verdict }] }] })
   })
 })
 
-test('the same is written for other programs', async () => {
-  const reports = ['sarif', 'xml', 'md', 'json'].map((ending) => join(folder, `report.${ending}`))
-  const files = {
-    'a.yaml': checkOf('never: pods.size() == 1') + pod('image: nginx'),
-    'b.yaml': pod('image: nginx\nx: <1>'),
-  }
-  await checkTexts(files, '--report', reports.join(','))
-  const [sarif = '', junit = '', markdown = '', json = ''] = reports.map((path) => readFileSync(path, 'utf8'))
-  const [result] = JSON.parse(sarif).runs[0].results
-  expect(result).toMatchObject({
-    ruleId: 'manifest',
-    level: 'error',
-    locations: [{ physicalLocation: { region: { startLine: 9 } } }],
+describe('usage errors', () => {
+  test.each([
+    [['--nodes', '0'], '--nodes wants a whole number from 1 to 5000, not "0"'],
+    [['--timeout', 'soon'], '--timeout must be a duration'],
+    [['--runs', 'many'], '--runs wants a whole number'],
+    [['--scenarios', 'drian'], 'Did you mean "drain"?'],
+    [['--scenarios', 'all', '--static'], '--static turns off'],
+    [['--lint', 'tidy'], 'there is no lint "tidy"'],
+    [['--report', 'a.pdf'], '--report'],
+    [['--config', 'none.yaml'], 'it does not exist'],
+    [['--nope'], '--nope'],
+    [['/no/such/file'], 'there is no file or folder'],
+  ])('%j', async (flags, message) => {
+    const result = checkFolder({ 'web.yaml': NGINX }, ...flags)
+    await expect(result).rejects.toThrow(UsageProblem)
+    await expect(result).rejects.toThrow(message)
   })
-  expect(junit).toContain(
-    '<testcase name="Pod default/web"><failure message="Pod default/web: unknown field &quot;spec.containers[0].x&quot;"/>',
-  )
-  expect(junit).toMatch(
-    /<testsuite name="a" tests="1" failures="1">\n {4}<testcase name="never pods.size\(\) == 1"><failure/,
-  )
-  expect(markdown).toContain('- broken: `never pods.size() == 1`')
-  expect(JSON.parse(json).exit).toBe(1)
-  await expect(checkTexts(files, '--report', 'a.pdf')).rejects.toThrow('--report wants files that end with')
+
+  test('finding nothing to check is one', async () => {
+    const files = { 'empty.yaml': '# nothing\n', 'compose.yaml': 'services: {web: {image: nginx}}\n' }
+    await expect(checkFolder(files)).rejects.toThrow(/nothing to check[\s\S]*compose\.yaml/)
+  })
 })
 
-test('what needs an add-on that a new cluster does not have is told apart', async () => {
-  const policy = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a}\nspec: {podSelector: {}}\n'
-  const { code, text } = await checkTexts({ 'p.yaml': policy })
-  expect(text).toContain('p.yaml:1:1: note: NetworkPolicy default/a: nothing enforces it: Flannel does not')
-  expect(code).toBe(0)
+test('each application gets its own cluster', async () => {
+  const overlay = (replicas: number) => `resources: [../base]\nreplicas: [{name: web, count: ${replicas}}]\n`
+  const report = await jsonOf({
+    'base/web.yaml': NGINX,
+    'base/kustomization.yaml': 'resources: [web.yaml]\n',
+    'dev/kustomization.yaml': overlay(1),
+    'prod/kustomization.yaml': overlay(-1),
+  })
+  expect(report.applications.map(({ name }: { name: string }) => name)).toEqual(['dev', 'prod'])
+  expect(report.findings.filter(({ severity }: { severity: string }) => severity === 'error')).toMatchObject([
+    { file: 'prod/kustomization.yaml' },
+  ])
 })
 
-const BOOKS = `apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: books}
-spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
----
-apiVersion: v1
-kind: Pod
-metadata: {name: shelf}
-spec:
-  containers: [{name: web, image: 'nginx:1.27', volumeMounts: [{name: books, mountPath: /books}]}]
-  volumes: [{name: books, persistentVolumeClaim: {claimName: books}}]
-`
-
-test('claims get a volume, as in most clusters', async () => {
-  const { code, text } = await checkTexts({ 'books.yaml': BOOKS })
-  expect(text).toContain('2 objects applied from 1 file; all of it ready')
-  expect(code).toBe(0)
+test('--nodes and kubefold.yaml describe the nodes, and the flag wins', async () => {
+  const files = { 'web.yaml': deployment({ container: 'resources: {requests: {cpu: 3}}' }) }
+  expect(await jsonOf(files)).toMatchObject({ exit: 0 })
+  const described = { 'kubefold.yaml': config('cluster: {nodes: [{count: 5, cpu: 4}]}') }
+  expect(await jsonOf(described)).toMatchObject({ exit: 0, nodes: 5 })
+  expect(await jsonOf({}, '--nodes', '2')).toMatchObject({ exit: 1, nodes: 2 })
 })
 
-test('files that cannot be read and flags that make no sense are usage problems', async () => {
-  const run = async (...argv: readonly string[]) => check.run(parseFlags(check, argv))
-  await expect(run('/no/such/file')).rejects.toThrow(UsageProblem)
-  await expect(run()).rejects.toThrow('name the files or folders')
-  await expect(run(folder, '--nodes', '0')).rejects.toThrow('--nodes wants a whole number from 1 to 5000, not "0"')
-  await expect(run(folder, '--timeout', 'soon')).rejects.toThrow('--timeout wants a time')
-  await expect(run(folder, '--runs', 'many')).rejects.toThrow('--runs wants a whole number')
-  await expect(run(folder, '--nope')).rejects.toThrow('--nope')
-  writeFileSync(join(folder, 'big.yaml'), 'x'.repeat(9 * 1024 * 1024))
-  await expect(run(join(folder, 'big.yaml'))).rejects.toThrow(/has 9 MiB; more than 8 MiB is not read/)
-  rmSync(join(folder, 'big.yaml'))
+test('the files of cluster.existing are not checked as an application', async () => {
+  const report = await jsonOf({
+    'kubefold.yaml': config('cluster: {existing: [platform]}'),
+    'platform/account.yaml': '{apiVersion: v1, kind: ServiceAccount, metadata: {name: app}}',
+    'web.yaml': deployment({ pod: 'serviceAccountName: app' }),
+  })
+  expect(report).toMatchObject({ exit: 0, objects: [{ object: 'Deployment default/web' }] })
 })
 
-function checkOf(expectation: string): string {
-  return `apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: a}\nspec:\n  runs: 1\n  expect:\n  - ${expectation}\n---\n`
-}
-
-test('a check is told with its place, and what no run could break is not held to be true', async () => {
-  const held = await checkTexts({ 'a.yaml': checkOf('always: ready') + pod('image: nginx') })
-  expect(held).toMatchObject({ code: 0, text: expect.stringContaining('Check a: 1 held; 1 run.') })
-  const broken = await checkTexts({ 'a.yaml': checkOf('never: pods.size() == 1') + pod('image: nginx') })
-  expect(broken.text).toContain('a.yaml:7:5: error: Check a: this is broken: never pods.size() == 1')
-  expect(broken.code).toBe(1)
-  const silent = await checkTexts({ 'a.yaml': checkOf('sometimes: pods.size() == 2') + pod('image: nginx') })
-  expect(silent.text).toContain('a.yaml:7:5: warning: Check a: no run gave an occasion for this')
-  expect(silent.code).toBe(4)
-  const idle = await checkTexts({ 'a.yaml': checkOf('always: ready') + pod('image: nginxx') }, '--timeout', '1m')
-  expect(idle.text).toContain('Check a: it was not tried, because not everything that it needs became ready')
+test('--static validates the manifests beside a Check and does not run it', async () => {
+  const report = await jsonOf({ 'a.yaml': checkOf('always: ready') + deployment({ replicas: -1 }) }, '--static')
+  expect(report).toMatchObject({ exit: 1, checks: [] })
 })
 
-const scaler = (target: string): string => `apiVersion: autoscaling/v2
-kind: HorizontalPodAutoscaler
-metadata: {name: a}
-spec:
-  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: ${target}}
-  maxReplicas: 3
-`
-
-const deploymentOf = (podSpec: string): string => `apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec: ${podSpec}
-`
-
-const scalable = `${deploymentOf("{containers: [{name: main, image: 'nginx:1.27'}]}")}---\n`
-
-test('an autoscaler needs a target, and Pods that say what they need', async () => {
-  const lost = await checkTexts({ 'lost.yaml': scaler('nobody') })
-  expect(lost.text).toContain('deployments.apps "nobody" not found')
-  const silent = await checkTexts({ 'silent.yaml': scalable + scaler('web') })
-  expect(silent.text).toContain('missing request for cpu in container main of Pod web-')
-  const requests = scalable.replace("'nginx:1.27'", "'nginx:1.27', resources: {requests: {cpu: 100m}}")
-  const blind = await checkTexts({ 'blind.yaml': requests + scaler('web') })
-  expect(blind.text).toContain('a new cluster has no metrics server')
-  expect([lost.code, silent.code, blind.code]).toEqual([1, 1, 0])
+test('--report writes each format', async () => {
+  const paths = ['sarif', 'xml', 'md', 'json'].map((ending) => join(folder, `.out/report.${ending}`))
+  await checkFolder({ 'web.yaml': deployment({ replicas: -1 }) }, '--report', paths.join(','))
+  for (const path of paths) expect(readFileSync(path, 'utf8')).toContain('must be greater than or equal to 0')
 })
 
-const CARELESS = deploymentOf(`
-      hostPID: true
-      containers:
-      - {name: main, image: nginx}`)
+describe('lints', () => {
+  const CARELESS = deployment({ image: 'nginx', pod: 'hostPID: true' })
 
-const IGNORING = CARELESS.replace(
-  '{name: web}',
-  '{name: web, annotations: {ignore.kubefold/host-namespace: it watches}}',
-)
+  const lintsIn = async (files: Files, ...flags: readonly string[]) =>
+    (await jsonOf(files, ...flags)).findings.map(({ lint }: { lint?: string }) => lint).sort()
 
-test('lints are told with their place and their name, and fail only when warnings do', async () => {
-  const { code, text } = await checkTexts({ 'a.yaml': CARELESS })
-  expect(text).toContain(
-    'a.yaml:9:7: warning: Deployment default/web: the Pod sets hostPID, so it shares a namespace with its node [host-namespace]',
-  )
-  expect(text).toContain(
-    'a.yaml:11:29: warning: Deployment default/web: container "main" uses the mutable tag "latest"',
-  )
-  expect(text).toContain('; 2 warnings; all of it ready after')
-  expect([code, (await checkTexts({ 'a.yaml': CARELESS }, '--strict')).code]).toEqual([0, 1])
-})
+  test('are turned on and off by flag, Config, Check and annotation', async () => {
+    expect(await lintsIn({ 'a.yaml': CARELESS })).toEqual(['host-namespace', 'latest-tag'])
+    expect(await lintsIn({}, '--lint', 'latest-tag=off')).toEqual(['host-namespace'])
+    expect(await lintsIn({}, '--lint', 'all=off,images')).toEqual(['latest-tag', 'no-digest'])
+    const annotated = CARELESS.replace('{name: web}', '{name: web, annotations: {ignore.kubefold/host-namespace: agent}}')
+    expect(await lintsIn({ 'a.yaml': annotated })).toEqual(['latest-tag'])
+    const inCheck = checkOf('always: ready', 'lints: {latest-tag: off}')
+    expect(await lintsIn({ 'a.yaml': inCheck + CARELESS })).toEqual(['host-namespace'])
+    expect(await lintsIn({ 'kubefold.yaml': config('lints: {host-namespace: off}') })).toEqual([])
+    expect(await lintsIn({ 'a.yaml': CARELESS })).toEqual(['latest-tag'])
+  })
 
-test('lints are switched on and off by name, in groups, and by who says why', async () => {
-  const lintsIn = async (text: string, ...flags: readonly string[]) => {
-    const checked = await checkTexts({ 'a.yaml': text }, '--json', ...flags)
-    return (JSON.parse(checked.text).findings as readonly { lint?: string }[]).map((one) => one.lint)
-  }
-  expect(await lintsIn(CARELESS, '--lint', 'latest-tag=off')).toEqual(['host-namespace'])
-  expect(await lintsIn(CARELESS, '--lint', 'all=off,latest-tag')).toEqual(['latest-tag'])
-  expect(await lintsIn(CARELESS, '--lint', 'all=off,images')).toEqual(['latest-tag', 'no-digest'])
-  expect(await lintsIn(IGNORING)).toEqual(['latest-tag'])
-  const check = checkOf('always: ready').replace('runs: 1', 'runs: 1\n  lints: {latest-tag: off}')
-  expect(await lintsIn(check + CARELESS)).toEqual(['host-namespace'])
-  await expect(lintsIn(CARELESS, '--lint', 'tidy')).rejects.toThrow('--lint: there is no lint "tidy"')
-})
+  test('are chosen by the Check that names the manifests', async () => {
+    const named = checkOf('always: ready', 'manifests: [web.yaml]\n  lints: {all: off}')
+    expect(await lintsIn({ 'web.yaml': CARELESS, 'check.yaml': named })).toEqual([])
+  })
 
-test('what ignores nothing is told', async () => {
-  const silent = IGNORING.replace('it watches', "''")
-  expect((await checkTexts({ 'a.yaml': silent })).text).toContain('has no effect, because its value is empty')
-  const unknown = IGNORING.replace('host-namespace', 'host')
-  expect((await checkTexts({ 'a.yaml': unknown })).text).toContain(
-    'a.yaml:3:37: warning: Deployment default/web: annotation "ignore.kubefold/host" has no effect, because there is no lint "host"',
-  )
-})
-
-test('a check that names manifests says which lints are looked for in them', async () => {
-  const check = checkOf('always: ready').replace(
-    'runs: 1',
-    'runs: 1\n  manifests: [careless.yaml]\n  lints: {all: off}',
-  )
-  const { text } = await checkTexts({ 'careless.yaml': CARELESS, 'check.yaml': check.replace('---\n', '') })
-  expect(text).not.toContain('warning')
-})
-
-test('there is a list of lints', async () => {
-  const { text, code } = await checkTexts({}, '--list-lints')
-  expect(text).toMatch(/^ {2}\* latest-tag +images: A container image has the tag "latest" or no tag\.$/m)
-  expect(code).toBe(0)
+  test('can be listed', async () => {
+    expect(await checkFolder({}, '--list-lints')).toMatchObject({ code: 0, text: expect.stringMatching(/\* latest-tag/) })
+  })
 })

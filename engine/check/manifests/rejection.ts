@@ -17,7 +17,8 @@ const invalid = (manifest: Manifest, field: string, message: string, fix?: strin
 function fieldsAt(type: FieldType | undefined, path: readonly string[]): readonly string[] {
   if (!type || 'scalar' in type) return []
   const [step, ...rest] = path
-  if (!('type' in type)) return fieldsAt('list' in type ? type.list : type.map, rest)
+  if ('map' in type) return step === undefined ? [] : fieldsAt(type.map, rest)
+  if ('list' in type) return fieldsAt(type.list, rest)
   const { fields } = typeOf(type.type)
   return step === undefined ? Object.keys(fields) : fieldsAt(fields[step]?.is, rest)
 }
@@ -33,10 +34,9 @@ function fieldFix(served: ServedKind, field: string): string | undefined {
   const meant = siblings.find((one) => one.toLowerCase() === name.toLowerCase()) ?? similarName(name, siblings)
   if (meant) return `Did you mean "${meant}"?`
   const above = parent.slice(0, /^\d+$/.test(parent.at(-1) ?? '') ? -2 : -1)
-  const below = siblings.flatMap((one) => [
-    [...parent, one],
-    [...parent, one, '0'],
-  ])
+  const below = siblings
+    .toSorted((one, other) => Number(other === 'containers') - Number(one === 'containers'))
+    .map((one) => [...parent, one])
   const home = [above, ...below].find((at) => at.length > 0 && siblingsAt(at).includes(name))
   return home && `"${name}" belongs in ${home.join('.').replace(/\.(\d+)/g, '[$1]')}. Check the indentation.`
 }
