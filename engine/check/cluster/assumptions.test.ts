@@ -42,7 +42,11 @@ webhooks:
 
 describe('what the checker cannot know is an assumption', () => {
   test.each([
-    ['large requests', [deployment({ container: 'resources: {requests: {cpu: 24, memory: 200Gi}}' })], '64 CPUs and 512Gi'],
+    [
+      'large requests',
+      [deployment({ container: 'resources: {requests: {cpu: 24, memory: 200Gi}}' })],
+      '64 CPUs and 512Gi',
+    ],
     ['limits without requests', [deployment({ replicas: 7, container: 'resources: {limits: {cpu: 3}}' })], 'CPUs'],
     ['GPUs', [deployment({ container: 'resources: {limits: {nvidia.com/gpu: 2}}' })], 'nvidia.com/gpu'],
     ['huge pages', [deployment({ container: 'resources: {limits: {hugepages-2Mi: 1Gi, memory: 1Gi}}' })], 'hugepages'],
@@ -86,6 +90,11 @@ describe('what the checker cannot know is an assumption', () => {
     ['a namespace', [deployment().replace('{name: web}', '{name: web, namespace: shop}')], 'Namespace shop'],
     ['a claim', [mounting('persistentVolumeClaim: {claimName: shared}')], 'PersistentVolumeClaim default/shared'],
     ['a default class', withClaim(''), 'default StorageClass'],
+    [
+      'a class, beside RBAC objects',
+      ['{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: a}}', ...withClaim('')],
+      'default StorageClass',
+    ],
     ['a class', withClaim('storageClassName: gp3'), 'StorageClass gp3'],
     ['a CSI driver', [storageClass('ebs.csi.aws.com'), ...withClaim('storageClassName: fast')], 'stand-in CSI'],
     [

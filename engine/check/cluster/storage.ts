@@ -20,12 +20,21 @@ export const standInClass = (name: string, annotations: TreeMap = {}): TreeMap =
   allowVolumeExpansion: true,
 })
 
-const STAND_IN_DRIVER: TreeMap = {
-  apiVersion: 'storage.k8s.io/v1',
-  kind: 'CSIDriver',
-  metadata: { name: DISK_DRIVER, annotations: { [STAND_IN]: 'true' } },
-  spec: { attachRequired: true },
-}
+const STAND_IN_DRIVER: readonly TreeMap[] = [
+  {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'CSIDriver',
+    metadata: { name: DISK_DRIVER, annotations: { [STAND_IN]: 'true' } },
+    spec: { attachRequired: true },
+  },
+  {
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRoleBinding',
+    metadata: { name: 'kubefold:stand-in-csi-driver' },
+    roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
+    subjects: [{ kind: 'ServiceAccount', namespace: 'kube-system', name: 'disk-csi-driver' }],
+  },
+]
 
 export const hasVolumesOfClass = (inventory: Inventory, className: string): boolean =>
   inventory
@@ -87,7 +96,7 @@ function planDefaultClass(planning: Planning, { owner, path }: Claim): void {
 /** Only the driver, for a cluster that keeps its own provisioners. */
 export function planStandInDriver(planning: Planning): void {
   const user = planning.placeholders.find(({ object }) => object.provisioner === DISK_DRIVER)
-  if (user) addPlaceholder(planning, STAND_IN_DRIVER, user, [])
+  if (user) for (const object of STAND_IN_DRIVER) addPlaceholder(planning, object, user, [])
 }
 
 export function planStorage(planning: Planning): void {
@@ -104,7 +113,7 @@ export function planStorage(planning: Planning): void {
   const bindsByName = own.some(({ className, spec }) => className === undefined && (spec.volumeName || spec.selector))
   const isAssumed = !hasDefault && !(bindsStatically && (bindsByName || planning.isClosed))
   if (isAssumed) for (const claim of own.filter(needsDefault)) planDefaultClass(planning, claim)
-  addPlaceholder(planning, STAND_IN_DRIVER, first.owner.manifest, first.path)
+  for (const object of STAND_IN_DRIVER) addPlaceholder(planning, object, first.owner.manifest, first.path)
   addPlaceholder(
     planning,
     standInClass(DEFAULT_CLASS, { [IS_DEFAULT]: String(isAssumed) }),
