@@ -156,7 +156,10 @@ describe('lints', () => {
     expect(await lintsIn({ 'a.yaml': CARELESS })).toEqual(['host-namespace', 'latest-tag'])
     expect(await lintsIn({}, '--lint', 'latest-tag=off')).toEqual(['host-namespace'])
     expect(await lintsIn({}, '--lint', 'all=off,images')).toEqual(['latest-tag', 'no-digest'])
-    const annotated = CARELESS.replace('{name: web}', '{name: web, annotations: {ignore.kubefold/host-namespace: agent}}')
+    const annotated = CARELESS.replace(
+      '{name: web}',
+      '{name: web, annotations: {ignore.kubefold/host-namespace: agent}}',
+    )
     expect(await lintsIn({ 'a.yaml': annotated })).toEqual(['latest-tag'])
     const inCheck = checkOf('always: ready', 'lints: {latest-tag: off}')
     expect(await lintsIn({ 'a.yaml': inCheck + CARELESS })).toEqual(['host-namespace'])
@@ -170,6 +173,9 @@ describe('lints', () => {
   })
 
   test('can be listed', async () => {
-    expect(await checkFolder({}, '--list-lints')).toMatchObject({ code: 0, text: expect.stringMatching(/\* latest-tag/) })
+    expect(await checkFolder({}, '--list-lints')).toMatchObject({
+      code: 0,
+      text: expect.stringMatching(/\* latest-tag/),
+    })
   })
 })

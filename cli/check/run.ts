@@ -1,4 +1,5 @@
 /** Reads the input of `kubefold check`, checks its applications, and runs its Checks. */
+import { relative, sep } from 'node:path'
 import { assumptionError, checkApplications } from '../../engine/check/applications.ts'
 import type { Environment } from '../../engine/check/cluster/environment.ts'
 import type { Config } from '../../engine/check/config/config.ts'
@@ -41,6 +42,15 @@ function requireInput({ applications, checkFiles, findings, skipped }: Sources, 
   throw new UsageProblem(`nothing to check: found no Kubernetes objects in ${where}${reasons.join('')}${more}`)
 }
 
+/** The objects of `cluster.existing` are not an application, unless the user asks for their path. */
+function withoutExisting(config: Config, paths: readonly string[]): Config {
+  const isAskedFor = (existing: string): boolean => paths.some((path) => !relative(existing, path).startsWith('..'))
+  const patterns = (config.existing ?? [])
+    .filter((path) => !isAskedFor(path))
+    .map((path) => `/${relative(config.directory, path).split(sep).join('/')}`)
+  return { ...config, exclude: [...config.exclude, ...patterns] }
+}
+
 /** Without a simulation, the manifests beside a Check are validated like any others. */
 function besideCheck({ path, text }: Sources['checkFiles'][number]): Application {
   const { manifests } = readManifests(text, path)
@@ -64,7 +74,7 @@ export async function runCheckCommand(options: RunOptions): Promise<Report> {
   const { config, seed, timeout, nodeCount, isStatic, runs, page } = options
   const progress = startProgress()
   const onProgress = (text: string): void => progress.note(() => text)
-  const sources = loadSources(diskFiles, options)
+  const sources = loadSources(diskFiles, { ...options, config: withoutExisting(config, options.paths) })
   requireInput(sources, options.paths)
   const existing = loadManifests(diskFiles, config.existing ?? [], { config })
   const environment: Environment = { config, existing: existing.manifests, ...(nodeCount && { nodeCount }) }
