@@ -1,8 +1,16 @@
-/** Runs the built-in scenarios against a deployed application. */
+/** Runs the built-in scenarios against a deployed application, and reports each root cause once. */
+import { grouped } from '../../std/grouped.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
-import type { ScenarioName, ScenarioResult } from './result.ts'
+import { type Excluded, establishBaseline } from './baseline.ts'
+import { drain } from './drain.ts'
+import { nodeLoss, zoneLoss } from './loss.ts'
+import { reApply } from './re-apply.ts'
+import type { ScenarioName, ScenarioResult, WorkloadOutcome } from './result.ts'
+import { rollout } from './rollout.ts'
+import type { Baseline, Observation, Problem, Progress, ScenarioRun } from './trial.ts'
+import { autoscalerOf, type Workload, workloadsOf } from './workload.ts'
 
 export interface ScenarioReport {
   readonly results: readonly ScenarioResult[]
@@ -10,11 +18,96 @@ export interface ScenarioReport {
   readonly assumptions: readonly Assumption[]
 }
 
+const SCENARIOS: Readonly<Record<ScenarioName, (baseline: Baseline, onProgress: Progress) => ScenarioRun>> = {
+  drain,
+  rollout,
+  'node-loss': nodeLoss,
+  'zone-loss': zoneLoss,
+  're-apply': reApply,
+}
+
+/** False if any trial failed; undefined if any other could not tell. */
+const worstOf = (values: readonly (boolean | undefined)[]): boolean | undefined =>
+  values.includes(false) ? false : values.length === 0 || values.includes(undefined) ? undefined : true
+
+function outcomeOf(workload: Workload, observations: readonly Observation[], exclusion?: string): WorkloadOutcome {
+  const summaries = observations.flatMap(({ problems }) => problems.map(({ cause }) => cause.summary))
+  const remark = observations.find((one) => one.remark)?.remark
+  const fallback = observations.length === 0 ? 'runs on every node' : undefined
+  const cause = [...new Set(summaries)].join('; ') || (exclusion ?? remark ?? fallback)
+  return {
+    workload: workload.title,
+    staysAvailable: worstOf(observations.map(({ staysAvailable }) => staysAvailable)),
+    finishes: worstOf(observations.map(({ finishes }) => finishes)),
+    outage: Math.max(0, ...observations.map(({ outage }) => outage)),
+    ...(cause && { cause }),
+  }
+}
+
+function resultOf(
+  scenario: ScenarioName,
+  run: ScenarioRun,
+  workloads: readonly Workload[],
+  excluded: readonly Excluded[],
+): ScenarioResult {
+  if ('skipped' in run) return { scenario, skipped: run.skipped, workloads: [] }
+  const byWorkload = grouped(run, ({ workload }) => workload.title)
+  const reasons = new Map(excluded.map(({ workload, reason }) => [workload.title, reason]))
+  const outcomes = workloads.map((one) => outcomeOf(one, byWorkload.get(one.title) ?? [], reasons.get(one.title)))
+  return { scenario, workloads: outcomes }
+}
+
+interface Sighting extends Problem {
+  readonly scenario: ScenarioName
+  readonly workload: Workload
+}
+
+/** One finding for all sightings of a root cause in a workload. The first of the most severe ones supplies the timeline. */
+function findingOf(sightings: readonly Sighting[]): Finding {
+  const shown = sightings.find(({ cause }) => cause.severity === 'error') ?? sightings[0]!
+  const { scenario, workload, timeline, cause } = shown
+  const { severity, place, message, fix, notes = [] } = cause
+  const others = [...new Set(sightings.map((one) => one.scenario))].filter((name) => name !== scenario)
+  const because = [...timeline, ...notes, ...(others.length > 0 ? [`Also found by: ${others.join(', ')}.`] : [])]
+  return { severity, rule: `scenario/${scenario}`, place, object: workload.title, message, because, fix }
+}
+
+const sightingsIn = (scenario: ScenarioName, run: ScenarioRun): readonly Sighting[] =>
+  'skipped' in run
+    ? []
+    : run.flatMap(({ workload, problems }) => problems.map((one) => ({ ...one, scenario, workload })))
+
+function autoscalerAssumptions({ world, subjects }: Baseline): readonly Assumption[] {
+  return subjects
+    .filter(({ workload }) => autoscalerOf(world, workload))
+    .map(({ workload }) => ({
+      topic: 'behavior',
+      subject: workload.title,
+      message: 'the re-apply scenario assumes that load has made its HorizontalPodAutoscaler change the scale',
+      place: workload.applied.manifest.place,
+    }))
+}
+
 export function runScenarios(
-  _deployed: Deployed,
+  deployed: Deployed,
   names: readonly ScenarioName[],
-  _onProgress?: (text: string) => void,
+  onProgress: Progress = () => {},
 ): ScenarioReport {
-  const results = names.map((scenario) => ({ scenario, skipped: 'not implemented yet', workloads: [] }))
-  return { results, findings: [], assumptions: [] }
+  if (names.length === 0) return { results: [], findings: [], assumptions: [] }
+  const workloads = workloadsOf(deployed.applied)
+  const { baseline, excluded } = establishBaseline(deployed)
+  const skipped = workloads.length === 0 ? 'there is no Deployment, StatefulSet or DaemonSet' : 'no workload is ready'
+  const runs = [...new Set(names)].map((scenario) => ({
+    scenario,
+    run: baseline.subjects.length === 0 ? { skipped } : SCENARIOS[scenario](baseline, onProgress),
+  }))
+  const sightings = [
+    ...excluded.flatMap(({ workload, cause }) => (cause ? { scenario: names[0]!, workload, cause, timeline: [] } : [])),
+    ...runs.flatMap(({ scenario, run }) => sightingsIn(scenario, run)),
+  ]
+  return {
+    results: runs.map(({ scenario, run }) => resultOf(scenario, run, workloads, excluded)),
+    findings: [...grouped(sightings, ({ workload, cause }) => `${workload.title} ${cause.id}`).values()].map(findingOf),
+    assumptions: names.includes('re-apply') ? autoscalerAssumptions(baseline) : [],
+  }
 }

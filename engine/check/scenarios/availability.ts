@@ -1,0 +1,75 @@
+/** Turns the outages that a monitor recorded into a verdict and root causes. */
+import { isDeleting } from '../../api/object.ts'
+import { dependenciesOf, probeKillCause, readinessCause, shutdownCause } from './container-causes.ts'
+import { type Monitor, type Outage, TICK, type Track } from './monitor.ts'
+import { abridged, durationText, outageEntries, timelineOf } from './timeline.ts'
+import type { Baseline, Cause, Observation, Problem } from './trial.ts'
+
+export interface Trial {
+  readonly baseline: Baseline
+  readonly monitor: Monitor
+  /** What the scenario did, for the first line of a timeline. */
+  readonly trigger: string
+}
+
+type TimedSymptom = Outage['symptoms'][number]
+
+const lengthOf = ({ world }: Monitor, { from, until }: Outage): number => (until ?? world.now) - from
+
+const has = ({ symptoms }: Outage, type: TimedSymptom['type']): boolean => symptoms.some((one) => one.type === type)
+
+/** A shutdown that overlaps kube-proxy's update by a single tick is within the error of measurement. */
+const isSignificant = (monitor: Monitor, outage: Outage): boolean =>
+  lengthOf(monitor, outage) > TICK || has(outage, 'no-replica')
+
+function causeOf({ baseline, monitor }: Trial, track: Track, outage: Outage, symptom: TimedSymptom): Cause | undefined {
+  if (symptom.type === 'no-replica') return undefined
+  const { port } = symptom.backend
+  if (symptom.type === 'not-listening')
+    return probeKillCause(baseline, monitor.world, track) ?? readinessCause(baseline, track.workload, port)
+  // A preStop hook would not prevent an outage in which no replica is left.
+  return has(outage, 'no-replica') ? undefined : shutdownCause(baseline, track.workload, port)
+}
+
+export interface AvailabilityRules {
+  /** Why no replica was left. Undefined if the scenario did not remove all of them. */
+  readonly whyNoReplica: () => Cause | undefined
+  /** After a sudden failure, every application loses some requests. Only the loss of all replicas counts. */
+  readonly isSudden?: boolean
+}
+
+export function judgeAvailability(
+  trial: Trial,
+  track: Track,
+  { whyNoReplica, isSudden }: AvailabilityRules,
+): Omit<Observation, 'finishes'> {
+  const { baseline, monitor, trigger } = trial
+  const outages = track.outages.filter((one) => (isSudden ? has(one, 'no-replica') : isSignificant(monitor, one)))
+  const problems = new Map<string, Problem>()
+  for (const outage of outages)
+    for (const symptom of outage.symptoms.filter(({ type }) => !isSudden || type === 'no-replica')) {
+      const cause = symptom.type === 'no-replica' ? whyNoReplica() : causeOf(trial, track, outage, symptom)
+      if (!cause || problems.has(cause.id)) continue
+      const timeline = timelineOf(monitor, trigger, outageEntries(monitor, track, outage, symptom))
+      problems.set(cause.id, { cause, timeline })
+    }
+  const needs = outages.length > 0 && problems.size === 0 ? dependenciesOf(baseline, track.workload) : []
+  return {
+    workload: track.workload,
+    staysAvailable: outages.length === 0,
+    outage: outages.reduce((sum, outage) => sum + lengthOf(monitor, outage), 0),
+    problems: [...problems.values()],
+    ...(needs.length > 0 && { remark: `needs ${needs.join(', ')}` }),
+  }
+}
+
+/** A problem for an operation that has stopped making progress. */
+export function stallProblem({ monitor, trigger }: Trial, track: Track, cause: Cause, state: string): Problem {
+  const { now } = monitor.world
+  const text = `${state}; nothing has changed for ${durationText(now - track.progressAt)}`
+  return { cause, timeline: timelineOf(monitor, trigger, [...abridged(track.entries), { at: now, text }]) }
+}
+
+/** Whether every Pod that the workload had at the start is gone or terminating. */
+export const isReplaced = ({ initialPods, pods }: Track): boolean =>
+  initialPods.every(({ metadata }) => !pods.some((pod) => pod.metadata.uid === metadata.uid && !isDeleting(pod)))

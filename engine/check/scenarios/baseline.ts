@@ -1,0 +1,100 @@
+/** Lets a deployed application reach its steady state, and decides which workloads can be judged. */
+import { run } from '../../cluster/run.ts'
+import type { World } from '../../cluster/world.ts'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
+import type { Deployed } from '../cluster/deploy.ts'
+import { probeKillCause } from './container-causes.ts'
+import { type Subject, startMonitor } from './monitor.ts'
+import { isWorking, routesOf } from './routes.ts'
+import type { Baseline, Cause } from './trial.ts'
+import {
+  autoscalerOf,
+  desiredReplicas,
+  isReadyReplica,
+  objectOf,
+  podsByWorkload,
+  type Workload,
+  workloadsOf,
+} from './workload.ts'
+
+/** A workload that scenarios cannot judge. */
+export interface Excluded {
+  readonly workload: Workload
+  readonly reason: string
+  /** Set if it looked ready when it was deployed, and turned out not to be. */
+  readonly cause?: Cause
+}
+
+/** A Deployment's default progressDeadlineSeconds. */
+const PATIENCE = minutes(10)
+
+/** Two sync periods of the HorizontalPodAutoscaler. */
+const AUTOSCALER_DELAY = seconds(30)
+
+const longestStartup = ({ images }: Deployed): Millis => Math.max(0, ...images.rules.map(({ startup = 0 }) => startup))
+
+/** The longest that one Pod's replacement may legitimately take beyond the usual. */
+function longestDelay(deployed: Deployed, workloads: readonly Workload[]): Millis {
+  const delays = workloads.map((workload) => {
+    const { terminationGracePeriodSeconds = 0, containers } = workload.podSpec
+    const probes = containers.flatMap(({ readinessProbe, startupProbe }) => [readinessProbe, startupProbe])
+    const initialDelays = probes.reduce((sum, probe) => sum + (probe?.initialDelaySeconds ?? 0), 0)
+    const { minReadySeconds = 0 } = objectOf(deployed.world, workload).spec
+    return seconds(Math.max(0, terminationGracePeriodSeconds - 30) + initialDelays + minReadySeconds)
+  })
+  return Math.max(0, ...delays) + longestStartup(deployed)
+}
+
+function readyAmong(world: World, workloads: readonly Workload[]): readonly Workload[] {
+  const pods = podsByWorkload(world)
+  return workloads.filter((workload) => {
+    const own = pods.get(workload.title) ?? []
+    return own.length === desiredReplicas(world, workload) && own.every(isReadyReplica)
+  })
+}
+
+function runUntil(begin: World, limit: Millis, isDone: (world: World) => boolean): World {
+  let world = begin
+  while (world.now < begin.now + limit && !isDone(world)) world = run(world, world.now + seconds(1))
+  return world
+}
+
+function isWithinAutoscalerRange(world: World, workload: Workload): boolean {
+  const { minReplicas = 1, maxReplicas = Number.POSITIVE_INFINITY } = autoscalerOf(world, workload)?.spec ?? {}
+  const replicas = desiredReplicas(world, workload)
+  return replicas === 0 || (replicas >= minReplicas && replicas <= maxReplicas)
+}
+
+/** Ready is not yet steady: an autoscaler may still raise the replicas to its minimum, and a Pod without probes may still be starting. */
+function warmUp(deployed: Deployed, workloads: readonly Workload[], patience: Millis): World {
+  const ready = readyAmong(deployed.world, workloads)
+  const scaled = runUntil(deployed.world, AUTOSCALER_DELAY, (world) =>
+    ready.every((workload) => isWithinAutoscalerRange(world, workload)),
+  )
+  const complete = runUntil(scaled, patience, (world) => readyAmong(world, ready).length === ready.length)
+  const startup = longestStartup(deployed)
+  return startup === 0 ? complete : run(complete, complete.now + startup + seconds(5))
+}
+
+export function establishBaseline(deployed: Deployed): { baseline: Baseline; excluded: readonly Excluded[] } {
+  const workloads = workloadsOf(deployed.applied)
+  const patience = PATIENCE + longestDelay(deployed, workloads)
+  const world = warmUp(deployed, workloads, patience)
+  const { hasInferredNodes } = deployed
+  const empty: Baseline = { deployed, world, subjects: [], patience, hasInferredNodes }
+  const ready = new Set(readyAmong(world, workloads))
+  const reported = new Set(deployed.findings.filter(({ severity }) => severity === 'error').map(({ object }) => object))
+  const [subjects, excluded]: [Subject[], Excluded[]] = [[], []]
+  const candidates = workloads.map((workload) => ({ workload, routes: routesOf(world, workload) }))
+  for (const track of startMonitor(world, candidates).tracks) {
+    const { workload, routes, pods } = track
+    const hasRestarted = pods.some(({ status }) => status?.containerStatuses?.some((one) => one.restartCount > 0))
+    const cause = hasRestarted && !reported.has(workload.title) ? probeKillCause(empty, world, track) : undefined
+    if (desiredReplicas(world, workload) === 0) excluded.push({ workload, reason: 'no replicas' })
+    else if (cause) excluded.push({ workload, reason: cause.summary, cause })
+    else if (!ready.has(workload) || reported.has(workload.title))
+      excluded.push({ workload, reason: 'not ready to begin with' })
+    else subjects.push({ workload, routes: routes.filter((route) => isWorking(world, route)) })
+  }
+  return { baseline: { ...empty, subjects }, excluded }
+}

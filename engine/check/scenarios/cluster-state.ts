@@ -1,0 +1,69 @@
+/** Nodes, volumes and Events, as the diagnoses need them. */
+import { type KubeObject, keyFor } from '../../api/object.ts'
+import type { Event, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import { ZONE } from '../../kinds/core/node/places.ts'
+import { selectsNode, wantsNode } from '../../scheduler/node-selecting.ts'
+import { tolerates } from '../../scheduler/tolerating.ts'
+import type { Workload } from './workload.ts'
+
+export const nodesOf = (world: World): readonly Node[] => listObjects(storeOf(world), 'nodes') as readonly Node[]
+
+export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE]
+
+const factsOf = ({ metadata }: Node) => ({ name: metadata.name, labels: metadata.labels ?? {} }) as never
+
+const toleratesNode = ({ podSpec }: Workload, { spec }: Node): boolean =>
+  (spec?.taints ?? []).every(
+    (taint) =>
+      taint.effect === 'PreferNoSchedule' ||
+      (podSpec.tolerations ?? []).some((toleration) => tolerates(toleration as never, taint as never)),
+  )
+
+/** The nodes that the workload's nodeName, nodeSelector, node affinity and tolerations allow. */
+export const eligibleNodes = (world: World, workload: Workload): readonly Node[] =>
+  nodesOf(world).filter((node) =>
+    workload.podSpec.nodeName
+      ? node.metadata.name === workload.podSpec.nodeName
+      : wantsNode({ spec: workload.podSpec } as never, factsOf(node)) && toleratesNode(workload, node),
+  )
+
+/** A PersistentVolumeClaim that a Pod mounts. */
+export interface Mount {
+  /** The name of the volume in the Pod. */
+  readonly name: string
+  readonly claim: PersistentVolumeClaim
+  readonly volume: PersistentVolume | undefined
+}
+
+export function mountsOf(world: World, { metadata, spec }: Pod): readonly Mount[] {
+  const store = storeOf(world)
+  return (spec.volumes ?? []).flatMap(({ name, persistentVolumeClaim }) => {
+    const key = keyFor(metadata.namespace, persistentVolumeClaim?.claimName ?? '')
+    const claim = getObject(store, 'persistentvolumeclaims', key) as PersistentVolumeClaim | undefined
+    if (!claim) return []
+    const volume = getObject(store, 'persistentvolumes', claim.spec?.volumeName ?? '') as PersistentVolume | undefined
+    return [{ name, claim, volume }]
+  })
+}
+
+/** Whether only one node at a time can use the volume. */
+export const isExclusive = ({ claim, volume }: Mount): boolean =>
+  ((volume ?? claim).spec?.accessModes ?? []).every((mode) => mode.startsWith('ReadWriteOnce'))
+
+export function isReachableFrom({ volume }: Mount, node: Node): boolean {
+  const required = volume?.spec?.nodeAffinity?.required
+  return required === undefined || selectsNode(required as never, factsOf(node))
+}
+
+/** The first Event about one of these objects whose message matches. */
+export function findEvent(
+  world: World,
+  namespace: string,
+  uids: ReadonlySet<string>,
+  pattern: RegExp,
+): Event | undefined {
+  const events = listObjects(storeOf(world), 'events', namespace) as unknown as readonly Event[]
+  return events.find(({ involvedObject, message = '' }) => uids.has(involvedObject.uid ?? '') && pattern.test(message))
+}

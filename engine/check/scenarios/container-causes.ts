@@ -1,0 +1,140 @@
+/** Root causes in a container's probes and lifecycle hooks. */
+import type { Container, Probe } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import { isBadReference, parseImage } from '../../machine/runtime/image-reference.ts'
+import { ruleFor } from '../../machine/runtime/image-rules.ts'
+import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import { seconds } from '../../std/time.ts'
+import { findEvent } from './cluster-state.ts'
+import type { Track } from './monitor.ts'
+import { durationText } from './timeline.ts'
+import { type Baseline, type Cause, placeIn } from './trial.ts'
+import { POD_SPEC, type Workload } from './workload.ts'
+
+interface Located {
+  readonly container: Container
+  readonly path: readonly string[]
+  readonly rule: ImageRule | undefined
+}
+
+function ruleOf({ deployed }: Baseline, { image = '', name }: Container): ImageRule | undefined {
+  const reference = parseImage(image)
+  return isBadReference(reference) ? undefined : ruleFor(deployed.images, reference, name)
+}
+
+/** The addresses that the workload's images need. Their loss makes its Pods unready through no fault of their own. */
+export const dependenciesOf = (baseline: Baseline, { podSpec }: Workload): readonly string[] =>
+  podSpec.containers.flatMap((container) => ruleOf(baseline, container)?.needs ?? [])
+
+function containersOf(baseline: Baseline, { podSpec }: Workload): readonly Located[] {
+  return (['containers', 'initContainers'] as const).flatMap((field) =>
+    (podSpec[field] ?? []).map((container, index) => ({
+      container,
+      path: [...POD_SPEC, field, String(index)],
+      rule: ruleOf(baseline, container),
+    })),
+  )
+}
+
+/** The container that declares a port; the first one if none does. */
+function serverOf(baseline: Baseline, workload: Workload, port: number): Located {
+  const all = containersOf(baseline, workload)
+  const declares = ({ container, rule }: Located): boolean =>
+    rule?.listens?.includes(port) || (container.ports ?? []).some(({ containerPort }) => containerPort === port)
+  return all.find(declares) ?? all[0]!
+}
+
+const PRE_STOP_FIX =
+  'Add `lifecycle: {preStop: {sleep: {seconds: 5}}}` to the container, so that it keeps serving until its endpoint is removed.'
+
+function shortGracePeriod(workload: Workload, grace: number): Cause {
+  return {
+    id: 'shutdown',
+    summary: 'grace period too short',
+    severity: 'error',
+    place: placeIn(workload, ...POD_SPEC, 'terminationGracePeriodSeconds'),
+    message: `terminationGracePeriodSeconds is ${grace}, which leaves no time for a preStop hook, so a terminating Pod stops while kube-proxy still sends it requests`,
+    fix: 'Raise terminationGracePeriodSeconds, and delay the shutdown with a preStop sleep of a few seconds.',
+  }
+}
+
+/** Why a terminating Pod stops listening before kube-proxy has removed it. */
+export function shutdownCause(baseline: Baseline, workload: Workload, port: number): Cause {
+  const { container, path, rule } = serverOf(baseline, workload, port)
+  const hook = container.lifecycle?.preStop
+  if (workload.podSpec.terminationGracePeriodSeconds === 0) return shortGracePeriod(workload, 0)
+  const guess = `This assumes that ${container.image} stops listening as soon as it receives SIGTERM. If it keeps serving, set images[].onSigterm in kubefold.yaml.`
+  const shared = { id: 'shutdown', notes: rule?.onSigterm ? [] : [guess] }
+  if (!hook)
+    return {
+      ...shared,
+      summary: 'no preStop hook',
+      severity: 'error',
+      place: placeIn(workload, ...path, 'lifecycle'),
+      message: `container "${container.name}" has no preStop hook, so it exits on SIGTERM while kube-proxy still sends it requests`,
+      fix: PRE_STOP_FIX,
+    }
+  const opaque = 'How long this hook takes depends on the image, which kubefold does not run.'
+  return {
+    ...shared,
+    ...(!hook.sleep && { notes: [opaque, ...shared.notes] }),
+    summary: 'preStop hook ends too early',
+    severity: hook.sleep ? 'error' : 'warning',
+    place: placeIn(workload, ...path, 'lifecycle', 'preStop'),
+    message: `the preStop hook of container "${container.name}" ends before kube-proxy has stopped sending requests to the Pod`,
+    fix: 'Make the preStop hook last a few seconds, for example with `sleep: {seconds: 5}`.',
+  }
+}
+
+/** Why a Pod is Ready before it listens. */
+export function readinessCause(baseline: Baseline, workload: Workload, port: number): Cause {
+  const { container, path, rule } = serverOf(baseline, workload, port)
+  const startup = rule?.startup ? durationText(rule.startup) : undefined
+  const when = startup ? `during the ${startup} that it needs to start` : 'before it has started'
+  const shared = {
+    id: 'readiness',
+    severity: 'error',
+    place: placeIn(workload, ...path, 'readinessProbe'),
+    notes: startup ? ['The start-up time comes from images[].startup in kubefold.yaml.'] : [],
+  } as const
+  if (container.readinessProbe)
+    return {
+      ...shared,
+      summary: 'readinessProbe passes too early',
+      message: `the readinessProbe of container "${container.name}" passes before port ${port} is open, so the Pod receives traffic ${when}`,
+      fix: `Make the readinessProbe check port ${port}.`,
+    }
+  return {
+    ...shared,
+    summary: 'no readinessProbe',
+    message: `container "${container.name}" has no readinessProbe, so its Pod is Ready and receives traffic ${when}`,
+    fix: `Add a readinessProbe that checks port ${port}.`,
+  }
+}
+
+/** When the last allowed failure of a probe occurs at the earliest. */
+const toleranceOf = ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): number =>
+  seconds(initialDelaySeconds + periodSeconds * (failureThreshold - 1))
+
+const PROBE_KILL = /^Container (\S+) failed (liveness|startup) probe/
+
+/** The probe for which the kubelet killed one of the workload's containers, if it did. */
+export function probeKillCause(baseline: Baseline, world: World, { workload, uids }: Track): Cause | undefined {
+  const [, name, type] = PROBE_KILL.exec(findEvent(world, workload.namespace, uids, PROBE_KILL)?.message ?? '') ?? []
+  const found = containersOf(baseline, workload).find(({ container }) => container.name === name)
+  if (!found) return undefined
+  const field = type === 'startup' ? 'startupProbe' : 'livenessProbe'
+  const needs = found.rule?.startup ? `the ${durationText(found.rule.startup)} that it needs to start` : 'its start-up'
+  return {
+    id: 'probe-kill',
+    summary: `${field} kills it during start-up`,
+    severity: 'error',
+    place: placeIn(workload, ...found.path, field),
+    message: `the ${field} of container "${name}" gives up after about ${durationText(toleranceOf(found.container[field]!))}, less than ${needs}, so the kubelet kills and restarts the container before it can serve`,
+    fix:
+      type === 'startup'
+        ? 'Raise failureThreshold of the startupProbe until it covers the start-up time.'
+        : 'Add a startupProbe that covers the start-up time; the liveness probe begins only after it has passed.',
+    notes: found.rule?.startup ? ['The start-up time comes from images[].startup in kubefold.yaml.'] : [],
+  }
+}

@@ -1,0 +1,39 @@
+/** Chooses the nodes and zones that a scenario drains or fails. */
+import { grouped } from '../../std/grouped.ts'
+import { nodesOf, zoneOf } from './cluster-state.ts'
+import type { Domain } from './placement-causes.ts'
+import type { Baseline } from './trial.ts'
+import { nodeOf, podsByWorkload } from './workload.ts'
+
+/** Up to this many domains are all tried. Of more, each workload's worst case is. */
+const MAX_EXHAUSTIVE = 6
+
+function select({ world, subjects }: Baseline, domains: readonly Domain[]): readonly Domain[] {
+  const pods = podsByWorkload(world)
+  const counts = subjects
+    .filter(({ workload }) => workload.kind !== 'DaemonSet')
+    .map(({ workload }) => pods.get(workload.title) ?? [])
+    .map((own) => domains.map(({ nodes }) => own.filter((pod) => nodes.includes(nodeOf(pod))).length))
+  const used = domains.filter((_, index) => counts.some((row) => row[index]! > 0))
+  if (used.length <= MAX_EXHAUSTIVE) return used
+  const chosen = new Set<number>()
+  for (const row of counts) {
+    const most = Math.max(...row)
+    if (![...chosen].some((index) => row[index] === most)) chosen.add(row.indexOf(most))
+  }
+  return domains.filter((_, index) => chosen.has(index))
+}
+
+export const nodeDomains = (baseline: Baseline): readonly Domain[] =>
+  select(
+    baseline,
+    nodesOf(baseline.world).map(({ metadata: { name } }) => ({ type: 'node', name, nodes: [name] })),
+  )
+
+/** All zones of the cluster. Nodes without a zone label belong to none. */
+export const allZones = ({ world }: Baseline): readonly Domain[] =>
+  [...grouped(nodesOf(world), (node) => zoneOf(node) ?? '')]
+    .filter(([name]) => name !== '')
+    .map(([name, nodes]) => ({ type: 'zone', name, nodes: nodes.map(({ metadata }) => metadata.name) }))
+
+export const zoneDomains = (baseline: Baseline): readonly Domain[] => select(baseline, allZones(baseline))

@@ -1,0 +1,107 @@
+/**
+ * The `drain` scenario: cordon a node, evict its Pods through the Eviction API until they are gone, and uncordon it.
+ *
+ * Upstream: k8s.io/kubectl/pkg/drain, with --ignore-daemonsets --delete-emptydir-data --force
+ */
+import { controllerOf, isDeleting } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { seconds } from '../../std/time.ts'
+import { judgeAvailability, stallProblem, type Trial } from './availability.ts'
+import { blockedEvictionCause } from './budget-causes.ts'
+import { nodeDomains } from './domains.ts'
+import {
+  intervene,
+  isRecovered,
+  type Monitor,
+  runMonitored,
+  runToCompletion,
+  startMonitor,
+  type Track,
+} from './monitor.ts'
+import { type Domain, redundancyCause } from './placement-causes.ts'
+import { evict, setUnschedulable } from './requests.ts'
+import { stallCause } from './stall-causes.ts'
+import { type Baseline, counted, type Observation, type Problem, type Progress, type ScenarioRun } from './trial.ts'
+import { allPods, nodeOf } from './workload.ts'
+
+/** How long kubectl waits before it repeats a refused eviction. */
+const RETRY = seconds(5)
+
+const isEvictable = (pod: Pod): boolean => !['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? '')
+
+/** The Pods that the drain found on the node and that are still there. */
+const remaining = ({ initialPods, pods }: Track, node: string): readonly Pod[] =>
+  initialPods.filter(
+    (pod) => nodeOf(pod) === node && isEvictable(pod) && pods.some(({ metadata }) => metadata.uid === pod.metadata.uid),
+  )
+
+/** Evicts until the judged Pods are gone or stuck. Returns the API server's last refusal for each Pod, by uid. */
+function evictAll({ patience }: Baseline, monitor: Monitor, node: string): ReadonlyMap<string, string> {
+  const targets = new Set(
+    allPods(monitor.world).flatMap((pod) => (nodeOf(pod) === node && isEvictable(pod) ? pod.metadata.uid : [])),
+  )
+  const refusals = new Map<string, string>()
+  const unfinished = (): readonly Track[] => monitor.tracks.filter((track) => remaining(track, node).length > 0)
+  const deadline = monitor.world.now + patience * (targets.size + 1)
+  const isProgressing = ({ progressAt }: Track): boolean => monitor.world.now - progressAt < patience
+  while (unfinished().some(isProgressing) && monitor.world.now < deadline) {
+    let { world } = monitor
+    for (const pod of allPods(world).filter((one) => targets.has(one.metadata.uid) && !isDeleting(one))) {
+      const reply = evict(world, pod)
+      world = reply.world
+      if (reply.failure) refusals.set(pod.metadata.uid, reply.failure.message ?? '')
+    }
+    intervene(monitor, world)
+    runMonitored(monitor, world.now + RETRY, () => unfinished().length === 0)
+  }
+  return refusals
+}
+
+function blockedProblems(trial: Trial, track: Track, domain: Domain, refusal: string | undefined): readonly Problem[] {
+  const { baseline, monitor } = trial
+  const pods = remaining(track, domain.name)
+  const cause = blockedEvictionCause({ baseline, world: monitor.world, track, isRollout: false }, pods[0]!, domain)
+  if (!cause) return []
+  const text = `the eviction of Pod ${pods[0]!.metadata.name} is refused: ${refusal}`
+  const refused = { ...track, entries: [{ at: monitor.startedAt, text }, ...track.entries] }
+  return [stallProblem(trial, refused, cause, `the drain still waits for ${counted(pods.length, 'Pod')}`)]
+}
+
+function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
+  const node = domain.name
+  const subjects = baseline.subjects.filter(({ workload }) => workload.kind !== 'DaemonSet')
+  const monitor = startMonitor(setUnschedulable(baseline.world, node, true), subjects)
+  const trial = { baseline, monitor, trigger: `kubectl drain ${node}` }
+  const refusals = evictAll(baseline, monitor, node)
+  const blocked = new Map(
+    monitor.tracks.flatMap((track) => {
+      const [pod] = remaining(track, node)
+      return pod ? [[track, blockedProblems(trial, track, domain, refusals.get(pod.metadata.uid))] as const] : []
+    }),
+  )
+  // Replacements that can run elsewhere are scheduled before the node returns.
+  runMonitored(monitor, monitor.world.now + RETRY)
+  intervene(monitor, setUnschedulable(monitor.world, node, false))
+  runToCompletion(monitor, baseline.patience, (track) => isRecovered(monitor, track))
+  return monitor.tracks.map((track) => {
+    const verdict = judgeAvailability(trial, track, { whyNoReplica: () => redundancyCause(baseline, track, domain) })
+    const problems = blocked.get(track) ?? recoveryProblems(trial, track)
+    const finishes = !blocked.has(track) && problems.length === 0
+    if (blocked.get(track)?.length === 0)
+      return { ...verdict, finishes: undefined, remark: 'shares a blocked PodDisruptionBudget' }
+    return { ...verdict, finishes, problems: [...problems, ...verdict.problems] }
+  })
+}
+
+function recoveryProblems(trial: Trial, track: Track): readonly Problem[] {
+  const { baseline, monitor } = trial
+  if (isRecovered(monitor, track)) return []
+  const cause = stallCause({ baseline, world: monitor.world, track, isRollout: false })
+  return [stallProblem(trial, track, cause, 'the node is uncordoned, but replicas are still missing')]
+}
+
+export const drain = (baseline: Baseline, onProgress: Progress): ScenarioRun =>
+  nodeDomains(baseline).flatMap((domain) => {
+    onProgress(`drain ${domain.name}`)
+    return drainNode(baseline, domain)
+  })

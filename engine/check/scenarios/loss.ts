@@ -1,0 +1,88 @@
+/** The `node-loss` and `zone-loss` scenarios: nodes lose power without warning and do not return. */
+import { act } from '../../cluster/run.ts'
+import { minutes } from '../../std/time.ts'
+import { judgeAvailability, stallProblem, type Trial } from './availability.ts'
+import { nodesOf } from './cluster-state.ts'
+import { allZones, nodeDomains, zoneDomains } from './domains.ts'
+import {
+  intervene,
+  isRecovered,
+  liveReplicas,
+  type Monitor,
+  runMonitored,
+  startMonitor,
+  type Track,
+} from './monitor.ts'
+import { type Domain, redundancyCause } from './placement-causes.ts'
+import { stallCause } from './stall-causes.ts'
+import type { Baseline, Observation, Progress, ScenarioRun } from './trial.ts'
+import { desiredReplicas, nodeOf } from './workload.ts'
+
+/** The node is marked NotReady after 50 s, and its Pods are evicted 5 minutes later. A volume is force-detached after 6 more. */
+const TIME_TO_REPLACE = minutes(5)
+
+const isHit = ({ initialPods }: Track, { nodes }: Domain): boolean =>
+  initialPods.some((pod) => nodes.includes(nodeOf(pod)))
+
+/** Kubernetes does not replace a StatefulSet's Pod until it knows that the old one has stopped. */
+const waitsForNode = (track: Track, domain: Domain): boolean =>
+  track.workload.kind === 'StatefulSet' && isHit(track, domain)
+
+function judge(trial: Trial, track: Track, domain: Domain): Observation {
+  const { baseline, monitor } = trial
+  const whyNoReplica = () => redundancyCause(baseline, track, domain)
+  const verdict = judgeAvailability(trial, track, { whyNoReplica, isSudden: true })
+  if (waitsForNode(track, domain))
+    return { remark: 'its Pod is replaced only when the node returns or is deleted', ...verdict, finishes: undefined }
+  if (isRecovered(monitor, track)) return { ...verdict, finishes: true }
+  if (!isHit(track, domain)) return { ...verdict, finishes: undefined }
+  if (verdict.problems.length > 0) return { ...verdict, finishes: false }
+  return { ...verdict, finishes: false, ...degraded(trial, track) }
+}
+
+/** Running with fewer replicas until the node returns is no error, and with inferred nodes it is not even known. */
+function degraded(trial: Trial, track: Track): Pick<Observation, 'problems' | 'remark'> {
+  const { baseline, monitor } = trial
+  const { world } = monitor
+  const cause = stallCause({ baseline, world, track, isRollout: false })
+  if (baseline.hasInferredNodes && cause.id.startsWith('replacement')) return { problems: [], remark: cause.summary }
+  const state = `${liveReplicas(world, track).length} of ${desiredReplicas(world, track.workload)} replicas are ready`
+  return { problems: [stallProblem(trial, track, { ...cause, severity: 'warning' }, state)] }
+}
+
+function simulate(baseline: Baseline, domain: Domain): Monitor {
+  const subjects = baseline.subjects.filter(({ workload }) => workload.kind !== 'DaemonSet')
+  const monitor = startMonitor(baseline.world, subjects)
+  intervene(
+    monitor,
+    domain.nodes.reduce((world, machine) => act(world, { type: 'machine/crashed', machine }), baseline.world),
+  )
+  const isSettled = (track: Track): boolean =>
+    waitsForNode(track, domain) ? liveReplicas(monitor.world, track).length > 0 : isRecovered(monitor, track)
+  runMonitored(monitor, monitor.startedAt + TIME_TO_REPLACE + baseline.patience, () => monitor.tracks.every(isSettled))
+  return monitor
+}
+
+/** A zone with one node fails as that node does, so both scenarios can share the simulation. */
+const simulations = new WeakMap<Baseline, Map<string, Monitor>>()
+
+function lose(baseline: Baseline, domain: Domain, onProgress: Progress): readonly Observation[] {
+  onProgress(`${domain.type}-loss ${domain.name}`)
+  const known = simulations.get(baseline) ?? new Map<string, Monitor>()
+  const monitor = known.get(domain.nodes.join()) ?? simulate(baseline, domain)
+  simulations.set(baseline, known.set(domain.nodes.join(), monitor))
+  const trigger =
+    domain.type === 'node' ? `${domain.name} fails` : `zone ${domain.name} fails (${domain.nodes.join(', ')})`
+  return monitor.tracks.map((track) => judge({ baseline, monitor, trigger }, track, domain))
+}
+
+export function nodeLoss(baseline: Baseline, onProgress: Progress): ScenarioRun {
+  if (nodesOf(baseline.world).length < 2) return { skipped: 'the cluster has only one node' }
+  return nodeDomains(baseline).flatMap((domain) => lose(baseline, domain, onProgress))
+}
+
+export function zoneLoss(baseline: Baseline, onProgress: Progress): ScenarioRun {
+  if (allZones(baseline).length < 2)
+    return { skipped: 'the cluster has only one zone; list more in cluster.nodes[].zones in kubefold.yaml' }
+  return zoneDomains(baseline).flatMap((domain) => lose(baseline, domain, onProgress))
+}

@@ -1,0 +1,219 @@
+/**
+ * Advances a world and records, for each workload, what happens to its Pods and when it is unavailable.
+ *
+ * Upstream: kube-proxy's minSyncPeriod, which bounds how late its rules follow an EndpointSlice
+ * Left out: established connections, client retries, and the slower updates of cloud load balancers and Ingress controllers.
+ */
+import { isDeleting } from '../../api/object.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { PROXIES_REST } from '../../cluster/latency.ts'
+import { run } from '../../cluster/run.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { collectionOf, type Store } from '../../etcd/store.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { nextDue } from '../../std/agenda.ts'
+import type { Millis } from '../../std/time.ts'
+import { accepts, type Backend, backendsOf, isNodeUp, type Route } from './routes.ts'
+import { desiredReplicas, isReadyReplica, nodeOf, podsByWorkload, type Workload } from './workload.ts'
+
+/** The resolution of all measurements. */
+export const TICK: Millis = 100
+
+/** A workload that was healthy when the scenario began, with the routes that worked then. */
+export interface Subject {
+  readonly workload: Workload
+  readonly routes: readonly Route[]
+}
+
+export type Symptom =
+  /** No replica is ready. */
+  | { readonly type: 'no-replica'; readonly route?: Route }
+  /** kube-proxy sends requests to a Pod that has shut down, or to one that does not listen yet. */
+  | { readonly type: 'stopped' | 'not-listening'; readonly route: Route; readonly backend: Backend }
+
+export interface Outage {
+  readonly from: Millis
+  /** Undefined while it lasts. */
+  until?: Millis
+  /** The first symptom of each type, and when it appeared. */
+  readonly symptoms: (Symptom & { readonly at: Millis })[]
+}
+
+export interface Entry {
+  readonly at: Millis
+  readonly text: string
+  /** The uid of the Pod that it is about. */
+  readonly pod?: string
+}
+
+export interface Track extends Subject {
+  /** The Pods when the monitor started, and now. */
+  readonly initialPods: readonly Pod[]
+  pods: readonly Pod[]
+  /** The uids of all Pods that the workload has had. */
+  readonly uids: Set<string>
+  readonly entries: Entry[]
+  readonly outages: Outage[]
+  /** When a Pod was last created or removed. */
+  progressAt: Millis
+}
+
+export interface Monitor {
+  world: World
+  readonly startedAt: Millis
+  readonly tracks: readonly Track[]
+  /** The states of the EndpointSlices, oldest first. kube-proxy works from the first. */
+  readonly proxyQueue: { readonly due: Millis; readonly store: Store }[]
+  /** The collection of Pods at the last observation. */
+  seenPods: unknown
+}
+
+const podsIn = (world: World): unknown => collectionOf(storeOf(world), 'pods').objects
+
+const slicesIn = (store: Store): unknown => collectionOf(store, 'endpointslices.discovery.k8s.io').objects
+
+export function startMonitor(world: World, subjects: readonly Subject[]): Monitor {
+  const byWorkload = podsByWorkload(world)
+  const tracks = subjects.map((subject): Track => {
+    const pods = byWorkload.get(subject.workload.title) ?? []
+    const uids = new Set(pods.map(({ metadata }) => metadata.uid))
+    return { ...subject, initialPods: pods, pods, uids, entries: [], outages: [], progressAt: world.now }
+  })
+  const proxyQueue = [{ due: world.now, store: storeOf(world) }]
+  return { world, startedAt: world.now, tracks, proxyQueue, seenPods: podsIn(world) }
+}
+
+// ---- Pods ----
+
+function transitions(before: Pod | undefined, after: Pod): readonly string[] {
+  const wasReady = before !== undefined && isPodReady(before)
+  const isScheduled = nodeOf(after) !== '' && (before === undefined || nodeOf(before) === '')
+  return [
+    ...(isScheduled ? [`is scheduled to ${nodeOf(after)}`] : before ? [] : ['is created and Pending']),
+    ...(isDeleting(after) && !(before && isDeleting(before)) ? [`on ${nodeOf(after)} starts terminating`] : []),
+    ...(isPodReady(after) && !wasReady ? ['becomes Ready'] : []),
+    ...(wasReady && !isPodReady(after) && !isDeleting(after) ? ['is no longer Ready'] : []),
+  ]
+}
+
+function updatePods(track: Track, pods: readonly Pod[], at: Millis): void {
+  if (pods.length === track.pods.length && pods.every((pod, index) => pod === track.pods[index])) return
+  const before = new Map(track.pods.map((pod) => [pod.metadata.uid, pod]))
+  const added: Entry[] = []
+  for (const pod of pods) {
+    const { uid, name } = pod.metadata
+    const texts = transitions(before.get(uid), pod)
+    added.push(...texts.map((text) => ({ at, pod: uid, text: `Pod ${name} ${text}` })))
+    if (!before.delete(uid)) track.progressAt = at
+    track.uids.add(uid)
+  }
+  for (const [uid, pod] of before) {
+    if (!isDeleting(pod)) track.entries.push({ at, pod: uid, text: `Pod ${pod.metadata.name} is deleted` })
+    track.progressAt = at
+  }
+  track.entries.push(...added)
+  track.pods = pods
+}
+
+// ---- availability ----
+
+function routeSymptoms(world: World, seen: Store, track: Track, route: Route): readonly Symptom[] {
+  const backends = backendsOf(seen, route).filter(({ isReady, node }) => isReady && isNodeUp(world, node))
+  if (backends.length === 0) return [{ type: 'no-replica', route }]
+  return backends
+    .filter((backend) => track.uids.has(backend.uid) && !accepts(world, backend))
+    .map((backend) => {
+      const pod = track.pods.find(({ metadata }) => metadata.uid === backend.uid)
+      return { type: pod && !isDeleting(pod) ? 'not-listening' : 'stopped', route, backend }
+    })
+}
+
+/** The replicas that are ready on a node that is up. */
+export const liveReplicas = (world: World, { pods }: Track): readonly Pod[] =>
+  pods.filter((pod) => isReadyReplica(pod) && isNodeUp(world, nodeOf(pod)))
+
+function symptomsOf({ world, proxyQueue }: Monitor, track: Track): readonly Symptom[] {
+  if (track.routes.length === 0) return liveReplicas(world, track).length === 0 ? [{ type: 'no-replica' }] : []
+  return track.routes.flatMap((route) => routeSymptoms(world, proxyQueue[0]!.store, track, route))
+}
+
+const openOutage = ({ outages }: Track): Outage | undefined =>
+  outages.at(-1)?.until === undefined ? outages.at(-1) : undefined
+
+function recordSymptoms(track: Track, symptoms: readonly Symptom[], at: Millis): void {
+  const open = openOutage(track)
+  if (symptoms.length === 0) {
+    if (open) open.until = at
+    return
+  }
+  const outage = open ?? { from: at, symptoms: [] }
+  if (!open) track.outages.push(outage)
+  for (const symptom of symptoms)
+    if (!outage.symptoms.some(({ type }) => type === symptom.type)) outage.symptoms.push({ ...symptom, at })
+}
+
+/** Nothing can have failed for a workload whose Pods have not changed and whose nodes are up. */
+const isAffected = (world: World, { entries, pods }: Track): boolean =>
+  entries.length > 0 || pods.some((pod) => !isNodeUp(world, nodeOf(pod)))
+
+/** kube-proxy always takes its full sync period here, so that a race with it is lost every time and not only sometimes. */
+function updateProxy({ world, proxyQueue }: Monitor): void {
+  const store = storeOf(world)
+  if (slicesIn(store) !== slicesIn(proxyQueue.at(-1)!.store))
+    proxyQueue.push({ due: world.now + PROXIES_REST - TICK, store })
+  while (proxyQueue[1] && proxyQueue[1].due <= world.now) proxyQueue.shift()
+}
+
+function observe(monitor: Monitor): void {
+  const { world, tracks } = monitor
+  updateProxy(monitor)
+  if (podsIn(world) !== monitor.seenPods) {
+    const byWorkload = podsByWorkload(world)
+    for (const track of tracks) updatePods(track, byWorkload.get(track.workload.title) ?? [], world.now)
+    monitor.seenPods = podsIn(world)
+  }
+  for (const track of tracks) if (isAffected(world, track)) recordSymptoms(track, symptomsOf(monitor, track), world.now)
+}
+
+/** Continues from a world in which the scenario has just done something. */
+export function intervene(monitor: Monitor, world: World): void {
+  monitor.world = world
+  observe(monitor)
+}
+
+// ---- time ----
+
+/** Advances to the next tick in which anything happens, but not beyond `limit`. */
+function advance(monitor: Monitor, limit: Millis): void {
+  const { world, proxyQueue } = monitor
+  const due = Math.min(nextDue(world.agenda) ?? limit, proxyQueue[1]?.due ?? limit)
+  const ticks = Math.max(1, Math.ceil((due - world.now) / TICK))
+  intervene(monitor, run(world, Math.min(limit, world.now + ticks * TICK)))
+}
+
+/** Runs until `isDone` holds or the clock reaches `limit`. */
+export function runMonitored(monitor: Monitor, limit: Millis, isDone: () => boolean = () => false): void {
+  while (monitor.world.now < limit && !isDone()) advance(monitor, limit)
+}
+
+/** Whether the workload has all its replicas and answers requests. */
+export function isRecovered({ world, proxyQueue }: Monitor, track: Track): boolean {
+  const isComplete = liveReplicas(world, track).length >= desiredReplicas(world, track.workload)
+  const isTerminating = track.pods.some((pod) => isDeleting(pod) && isNodeUp(world, nodeOf(pod)))
+  return isComplete && !isTerminating && !openOutage(track) && proxyQueue.length === 1
+}
+
+/** A controller that replaces Pods for ever makes progress in the sense below, and is stopped after this many times the patience. */
+const MAX_PATIENCE_FACTOR = 50
+
+/** Runs until every track is done, or those that are not have neither gained nor lost a Pod for `patience`. */
+export function runToCompletion(monitor: Monitor, patience: Millis, isDone: (track: Track) => boolean): void {
+  const begin = monitor.world.now
+  const end = begin + MAX_PATIENCE_FACTOR * patience
+  for (;;) {
+    const unfinished = monitor.tracks.filter((track) => !isDone(track))
+    const limit = Math.min(end, Math.max(begin, ...unfinished.map(({ progressAt }) => progressAt)) + patience)
+    if (unfinished.length === 0 || monitor.world.now >= limit) return
+    advance(monitor, limit)
+  }
+}

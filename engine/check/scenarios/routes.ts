@@ -1,0 +1,80 @@
+/**
+ * Where kube-proxy sends the requests for a workload, and whether a process accepts them there. Every endpoint that kube-proxy may
+ * choose is examined, so the result does not depend on which one a sample request happens to reach.
+ */
+import { keyFor } from '../../api/object.ts'
+import { matchesSelector } from '../../api/selector.ts'
+import type { Service } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { listObjects, type Store } from '../../etcd/store.ts'
+import { endpointsOf, usableEndpoints } from '../../machine/proxy/endpoints.ts'
+import type { Service as ProxiedService } from '../../machine/proxy/objects.ts'
+import { proxyViewOf } from '../../machine/proxy/proxy-view.ts'
+import { type ServicePort, servicePorts } from '../../machine/proxy/service-port.ts'
+import { slicesOf } from '../../machine/proxy/slices.ts'
+import { isServing } from '../../machine/served-request.ts'
+import { getSorted, hasSorted } from '../../std/sorted.ts'
+import type { Workload } from './workload.ts'
+
+/** One TCP port of a Service that selects a workload. */
+export interface Route {
+  readonly service: ProxiedService
+  readonly port: ServicePort
+}
+
+/** A Pod to which kube-proxy sends requests. */
+export interface Backend {
+  readonly name: string
+  readonly uid: string
+  readonly node: string
+  readonly port: number
+  /** False for a terminating Pod, which kube-proxy uses only while no ready one is left. */
+  readonly isReady: boolean
+}
+
+/** Prometheus scrapes Pods directly, so these ports carry no traffic through the Service. */
+const METRICS = /metrics|prometheus|telemetry|exporter/
+
+const selects = ({ spec }: Service, { labels }: Workload): boolean =>
+  Object.keys(spec?.selector ?? {}).length > 0 &&
+  !spec?.publishNotReadyAddresses &&
+  matchesSelector({ matchLabels: spec!.selector! }, labels)
+
+export function routesOf(world: World, workload: Workload): readonly Route[] {
+  const services = listObjects(storeOf(world), 'services', workload.namespace) as readonly Service[]
+  return (services.filter((service) => selects(service, workload)) as readonly ProxiedService[]).flatMap((service) =>
+    servicePorts(service)
+      .filter(({ protocol, portName }) => protocol === 'tcp' && !METRICS.test(portName))
+      .filter(() => !service.metadata.name.endsWith('-metrics'))
+      .map((port) => ({ service, port: { ...port, internalLocal: false } })),
+  )
+}
+
+export const serviceTitle = ({ service: { metadata } }: Route): string =>
+  `Service ${keyFor(metadata.namespace, metadata.name)}`
+
+const ANY_NODE = { name: '', address: '' }
+
+/** The backends of a route according to the EndpointSlices that kube-proxy has seen. */
+export function backendsOf(seen: Store, { service, port }: Route): readonly Backend[] {
+  const slices = slicesOf(proxyViewOf(seen).endpointSlices, service)
+  const listed = slices.flatMap(({ endpoints }) => endpoints ?? [])
+  return usableEndpoints(endpointsOf(slices, port, ANY_NODE.name), port, ANY_NODE).cluster.map((endpoint) => {
+    const { targetRef, nodeName = '' } = listed.findLast(({ addresses }) => addresses[0] === endpoint.address)!
+    const { name = '', uid = '' } = (targetRef ?? {}) as { readonly name?: string; readonly uid?: string }
+    return { name, uid, node: nodeName, port: endpoint.port, isReady: endpoint.ready }
+  })
+}
+
+export const isNodeUp = ({ faults }: World, node: string): boolean => !hasSorted(faults.down, node)
+
+export function accepts(world: World, { node, uid, port }: Backend): boolean {
+  const machine = getSorted(world.machines, node)
+  return machine !== undefined && isNodeUp(world, node) && isServing(machine, uid, port)
+}
+
+/** Whether the route has backends and all of them accept connections. */
+export function isWorking(world: World, route: Route): boolean {
+  const backends = backendsOf(storeOf(world), route)
+  return backends.length > 0 && backends.every((backend) => accepts(world, backend))
+}

@@ -1,0 +1,61 @@
+/** The short causal timeline that a scenario's finding carries. */
+import { formatDuration } from '../../std/duration.ts'
+import { type Millis, seconds } from '../../std/time.ts'
+import { type Entry, type Monitor, type Outage, type Symptom, TICK, type Track } from './monitor.ts'
+import { serviceTitle } from './routes.ts'
+
+const MAX_ENTRIES = 6
+
+/** Rounded to the resolution of the monitor, and to seconds from one minute on. */
+export function durationText(duration: Millis): string {
+  const unit = duration < seconds(60) ? TICK : seconds(1)
+  const rounded = Math.round(duration / unit) * unit
+  return rounded < seconds(1) ? `${rounded / 1000}s` : formatDuration(rounded).replace(/m0s$/, 'm')
+}
+
+/** `trigger` is what the scenario did at the start. */
+export function timelineOf({ startedAt }: Monitor, trigger: string, entries: readonly Entry[]): readonly string[] {
+  const all = [{ at: startedAt, text: trigger }, ...entries].sort((one, other) => one.at - other.at)
+  const times = all.map(({ at }) => `+${durationText(at - startedAt)}`)
+  const width = Math.max(...times.map(({ length }) => length))
+  return all.map(({ text }, index) => `${times[index]!.padEnd(width)}  ${text}`)
+}
+
+/** The first and the last entries of a long list. */
+export const abridged = (entries: readonly Entry[]): readonly Entry[] =>
+  entries.length <= MAX_ENTRIES ? entries : [...entries.slice(0, MAX_ENTRIES - 2), ...entries.slice(-2)]
+
+function symptomText(symptom: Symptom): string {
+  if (symptom.type === 'no-replica')
+    return symptom.route ? `${serviceTitle(symptom.route)} has no ready endpoint left` : 'no Pod is ready'
+  const { name, port } = symptom.backend
+  const requests = `its share of the requests to ${serviceTitle(symptom.route)} fails`
+  return symptom.type === 'stopped'
+    ? `Pod ${name} has stopped listening but is still in kube-proxy's rules: ${requests}`
+    : `Pod ${name} receives traffic but does not listen on port ${port}: ${requests}`
+}
+
+const ENDINGS: Readonly<Record<Symptom['type'], string>> = {
+  'no-replica': 'a replica is available again',
+  stopped: 'kube-proxy has updated its rules',
+  'not-listening': 'all endpoints accept connections',
+}
+
+function endEntry({ world }: Monitor, { from, until }: Outage, { type }: Symptom): Entry {
+  if (until === undefined)
+    return { at: world.now, text: `still unavailable, after an outage of ${durationText(world.now - from)}` }
+  return { at: until, text: `${ENDINGS[type]}, after an outage of ${durationText(until - from)}` }
+}
+
+/** The entries that lead up to a symptom, the symptom, and the end of its outage. */
+export function outageEntries(
+  monitor: Monitor,
+  track: Track,
+  outage: Outage,
+  symptom: Outage['symptoms'][number],
+): readonly Entry[] {
+  const relevant = track.entries.filter(({ at, pod }) =>
+    symptom.type === 'no-replica' ? at <= (outage.until ?? at) : at <= symptom.at && pod === symptom.backend.uid,
+  )
+  return [...abridged(relevant), { at: symptom.at, text: symptomText(symptom) }, endEntry(monitor, outage, symptom)]
+}

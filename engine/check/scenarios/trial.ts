@@ -1,0 +1,65 @@
+/** A trial is one run of a scenario from the baseline: the drain of one node, the loss of one zone. */
+import type { KubeObject } from '../../api/object.ts'
+import type { World } from '../../cluster/world.ts'
+import type { Millis } from '../../std/time.ts'
+import type { Deployed } from '../cluster/deploy.ts'
+import type { Finding, Place } from '../manifests/finding.ts'
+import type { Subject } from './monitor.ts'
+import type { Workload } from './workload.ts'
+
+/** The steady state from which every trial starts. */
+export interface Baseline {
+  readonly deployed: Deployed
+  readonly world: World
+  readonly subjects: readonly Subject[]
+  /** How long an operation may make no progress before it counts as stuck. */
+  readonly patience: Millis
+  /** Whether kubefold chose the nodes because the user did not describe them. */
+  readonly hasInferredNodes: boolean
+}
+
+/** A root cause. */
+export interface Cause {
+  /** Causes with the same id are reported once for each workload. */
+  readonly id: string
+  /** For the table. */
+  readonly summary: string
+  readonly severity: Finding['severity']
+  readonly place: Place
+  readonly message: string
+  readonly fix: string
+  /** Further evidence, and the guesses on which the result depends. */
+  readonly notes?: readonly string[]
+}
+
+export interface Problem {
+  readonly cause: Cause
+  readonly timeline: readonly string[]
+}
+
+/** What one trial found out about one workload. */
+export interface Observation {
+  readonly workload: Workload
+  readonly staysAvailable: boolean | undefined
+  readonly finishes: boolean | undefined
+  readonly outage: Millis
+  readonly problems: readonly Problem[]
+  /** Explains in the table a result that is no finding. */
+  readonly remark?: string
+}
+
+export type ScenarioRun = readonly Observation[] | { readonly skipped: string }
+
+export type Progress = (text: string) => void
+
+export const placeIn = ({ applied }: Workload, ...path: readonly string[]): Place => applied.manifest.placeOf(path)
+
+/** The place of a field of another object, if that object is in the input. */
+export const placeInObject = (
+  { deployed }: Baseline,
+  { metadata }: KubeObject,
+  ...path: readonly string[]
+): Place | undefined =>
+  deployed.applied.find(({ object }) => object.metadata.uid === metadata.uid)?.manifest.placeOf(path)
+
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
