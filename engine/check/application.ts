@@ -40,6 +40,13 @@ const objectResult = (manifest: Manifest, verdict: ObjectResult['verdict']): Obj
   verdict,
 })
 
+/** Where the lints look before they report an object as missing. */
+const lintContext = (manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions) => ({
+  manifests,
+  hasUnreadInput: options.isIncomplete === true,
+  neighbours: [inventoryOf(options.environment.existing), ...(options.neighbours ? [options.neighbours] : [])],
+})
+
 function validate(manifests: readonly Manifest[], options: ApplicationOptions & PlanOptions): Outcome {
   const empty = startCluster(NO_NODES, options.seed)
   const planning = planCluster(manifests, options, empty.world, false)
@@ -48,7 +55,9 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
     planning,
     options.environment.existing,
   )
-  const lints = findLints({ world: history.world, applied, manifests, findings, isStatic: true }, options.lints ?? [])
+  const images = { unknownImages: 'stand-in', rules: options.environment.config.images } as const
+  const scene = { ...lintContext(manifests, options), world: history.world, applied, findings, images, isStatic: true }
+  const lints = findLints(scene, options.lints ?? [])
   return {
     nodes: 0,
     readyAfter: undefined,
@@ -71,7 +80,7 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
   })
   const { world, applied, verdicts, unvalidated } = deployed
   onProgress?.('running lints')
-  const linted = findLints({ ...deployed, manifests }, lints)
+  const linted = findLints({ ...deployed, ...lintContext(manifests, options) }, lints)
   const scenarios = names.length > 0 ? runScenarios(deployed, names, onProgress) : undefined
   return {
     nodes: world.machines.size,

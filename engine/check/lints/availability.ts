@@ -1,20 +1,19 @@
 /** Lints about staying available through drains, rollouts, node failures and autoscaling. */
-import type { HorizontalPodAutoscaler, PodDisruptionBudget, PodSpec } from '../../api/types.generated.ts'
+import type { PodDisruptionBudget, PodSpec } from '../../api/types.generated.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { treeAt } from '../../std/tree.ts'
 import { blockedPodCount, budgetSetting } from './budgets.ts'
-import { balancingServicesOf, selectsNothing, type Workload } from './inventory.ts'
+import { balancingServicesOf, selectsNothing, type Workload } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { podsOwnedBy } from './pods.ts'
 import { rolloutBlocker } from './rollouts.ts'
-import { storedObject } from './scene.ts'
 import { isWorkload } from './subjects.ts'
 import { formatSelector, joinNames, kindAndName, quote } from './wording.ts'
 
 const replicasText = (count: number): string => `${count} ${count === 1 ? 'replica' : 'replicas'}`
 
-function blockedDrain(budget: PodDisruptionBudget, { inventory }: Context): Result {
-  const count = blockedPodCount(budget, inventory, 'initial')
+function blockedDrain(budget: PodDisruptionBudget, { scene }: Context): Result {
+  const count = blockedPodCount(budget, scene, 'initial')
   if (count === undefined) return undefined
   return {
     message: `${budgetSetting(budget)} allows no eviction with ${replicasText(count)}, even when every Pod is healthy`,
@@ -22,9 +21,9 @@ function blockedDrain(budget: PodDisruptionBudget, { inventory }: Context): Resu
   }
 }
 
-function blockedDrainAtMinimum(budget: PodDisruptionBudget, { inventory }: Context): Result {
-  const count = blockedPodCount(budget, inventory, 'minimum')
-  if (count === undefined || blockedPodCount(budget, inventory, 'initial') !== undefined) return undefined
+function blockedDrainAtMinimum(budget: PodDisruptionBudget, { scene }: Context): Result {
+  const count = blockedPodCount(budget, scene, 'minimum')
+  if (count === undefined || blockedPodCount(budget, scene, 'initial') !== undefined) return undefined
   return `${budgetSetting(budget)} allows no eviction once the HorizontalPodAutoscaler has scaled down to ${replicasText(count)}`
 }
 
@@ -40,7 +39,7 @@ function pinnedNodeOf({ nodeName, nodeSelector, affinity }: PodSpec): string | u
 
 const hasSeveralReplicas = ({ spec }: Workload): boolean => (spec.replicas ?? 1) > 1
 
-function onOneNode(workload: Workload, { inventory: { world, isStatic, hasInferredNodes } }: Context): Result {
+function onOneNode(workload: Workload, { scene: { world, isStatic, hasInferredNodes } }: Context): Result {
   const { replicas, template } = workload.spec
   if (!hasSeveralReplicas(workload) || !template?.spec) return undefined
   const pinned = pinnedNodeOf(template.spec)
@@ -53,11 +52,11 @@ function onOneNode(workload: Workload, { inventory: { world, isStatic, hasInferr
   )
 }
 
-function sharedSelector(workload: Workload, { inventory }: Context): Result {
+function sharedSelector(workload: Workload, { scene }: Context): Result {
   const { metadata, spec } = workload
-  const others = inventory
+  const others = scene
     .selectPods(metadata.namespace, spec.selector)
-    .map((pod) => inventory.entryOf(pod).object)
+    .map((pod) => scene.entryOf(pod).object)
     .filter((other) => other.metadata.uid !== metadata.uid && isWorkload(other))
   return (
     others.length > 0 &&
@@ -65,21 +64,8 @@ function sharedSelector(workload: Workload, { inventory }: Context): Result {
   )
 }
 
-const SCALABLE: Readonly<Record<string, string>> = {
-  Deployment: 'deployments.apps',
-  ReplicaSet: 'replicasets.apps',
-  StatefulSet: 'statefulsets.apps',
-}
-
-function missingScaleTarget({ metadata, spec }: HorizontalPodAutoscaler, { inventory }: Context): Result {
-  const { kind, name } = spec.scaleTargetRef
-  if (!Object.hasOwn(SCALABLE, kind) || inventory.isIncomplete(metadata.namespace)) return undefined
-  const target = storedObject(inventory.world, SCALABLE[kind]!, metadata.namespace, name)
-  return !target && `spec.scaleTargetRef names ${kind} "${name}", which is not in the manifests`
-}
-
-function utilizationWithoutRequests(workload: Workload, { inventory, pod }: Context): Result {
-  const autoscaler = inventory.autoscalerOf(workload)
+function utilizationWithoutRequests(workload: Workload, { scene, pod }: Context): Result {
+  const autoscaler = scene.autoscalerOf(workload)
   return (autoscaler?.spec.metrics ?? []).flatMap(({ resource, containerResource }) => {
     const metric = resource ?? containerResource
     if (!pod || metric?.target.averageUtilization === undefined || pod.spec.resources?.requests?.[metric.name])
@@ -119,9 +105,9 @@ export const AVAILABILITY: Lints = {
     why: 'The budget protects nothing, so a drain can evict all replicas at once.',
     fix: "Use labels of the workload's Pod template in spec.selector.",
     field: 'spec.selector',
-    check: ({ metadata, spec: { selector } }, { inventory }) =>
+    check: ({ metadata, spec: { selector } }, { scene }) =>
       selector
-        ? selectsNothing(inventory, metadata.namespace, selector) &&
+        ? selectsNothing(scene, metadata.namespace, selector) &&
           `spec.selector (${formatSelector(selector)}) matches no Pod in namespace "${metadata.namespace}"`
         : 'spec.selector is not set, so it matches no Pod',
   },
@@ -131,8 +117,8 @@ export const AVAILABILITY: Lints = {
     why: 'The Eviction API refuses to evict such a Pod, so draining its node never finishes.',
     fix: 'Remove one of the budgets, or make their selectors disjoint.',
     field: 'metadata.labels',
-    check: (pod, { inventory }) => {
-      const names = inventory.budgetsOf(pod).map(({ metadata }) => quote(metadata.name))
+    check: (pod, { scene }) => {
+      const names = scene.budgetsOf(pod).map(({ metadata }) => quote(metadata.name))
       return names.length > 1 && `the Pod is selected by ${names.length} PodDisruptionBudgets: ${joinNames(names)}`
     },
   },
@@ -155,10 +141,10 @@ export const AVAILABILITY: Lints = {
     fix: 'Add a PodDisruptionBudget with maxUnavailable: 1.',
     field: 'spec.replicas',
     isOptional: true,
-    check: (workload, { inventory, pod }) =>
+    check: (workload, { scene, pod }) =>
       hasSeveralReplicas(workload) &&
       pod &&
-      inventory.budgetsOf(pod).length === 0 &&
+      scene.budgetsOf(pod).length === 0 &&
       `no PodDisruptionBudget covers its ${workload.spec.replicas} replicas`,
   },
   'single-replica': {
@@ -168,8 +154,8 @@ export const AVAILABILITY: Lints = {
     fix: 'Set spec.replicas to 2 or more.',
     field: 'spec.replicas',
     isOptional: true,
-    check: (workload, { inventory }) =>
-      workload.spec.replicas === 1 && !inventory.autoscalerOf(workload) && 'it runs only one replica',
+    check: (workload, { scene }) =>
+      workload.spec.replicas === 1 && !scene.autoscalerOf(workload) && 'it runs only one replica',
   },
   'replicas-and-autoscaler': {
     subject: 'Workload',
@@ -177,8 +163,8 @@ export const AVAILABILITY: Lints = {
     why: 'Every apply resets the replica count, which can remove Pods under load.',
     fix: 'Remove spec.replicas from the manifest.',
     field: 'spec.replicas',
-    check: (workload, { inventory, source }) => {
-      const [replicas, autoscaler] = [treeAt(source, 'spec', 'replicas'), inventory.autoscalerOf(workload)]
+    check: (workload, { scene, source }) => {
+      const [replicas, autoscaler] = [treeAt(source, 'spec', 'replicas'), scene.autoscalerOf(workload)]
       return (
         typeof replicas === 'number' &&
         autoscaler &&
@@ -208,15 +194,6 @@ export const AVAILABILITY: Lints = {
       minReplicas < 2 &&
       `spec.minReplicas lets ${target.kind} "${target.name}" scale down to ${replicasText(minReplicas)}`,
   },
-  'missing-scale-target': {
-    subject: 'HorizontalPodAutoscaler',
-    description: 'The target of a HorizontalPodAutoscaler does not exist.',
-    why: 'The autoscaler reports FailedGetScale and scales nothing.',
-    fix: 'Name a workload of the same namespace in spec.scaleTargetRef.',
-    field: 'spec.scaleTargetRef.name',
-    onlyIn: 'static',
-    check: missingScaleTarget,
-  },
   'utilization-without-requests': {
     subject: 'Workload',
     description: 'A HorizontalPodAutoscaler scales on the utilization of a resource that a container does not request.',
@@ -233,7 +210,7 @@ export const AVAILABILITY: Lints = {
     fix: 'Set spec.strategy.rollingUpdate.maxUnavailable to 1 or more, or make room for one extra Pod.',
     field: 'spec.strategy',
     onlyIn: 'simulation',
-    check: (deployment, { inventory }) => rolloutBlocker(inventory, deployment),
+    check: (deployment, { scene }) => rolloutBlocker(scene, deployment),
   },
   'recreate-strategy': {
     formerName: 'pause-in-rollout',
@@ -243,8 +220,8 @@ export const AVAILABILITY: Lints = {
     fix: 'Use the RollingUpdate strategy if two versions can run at the same time.',
     field: 'spec.strategy',
     isOptional: true,
-    check: ({ spec }, { inventory, pod }) => {
-      const [service] = spec.strategy?.type === 'Recreate' && pod ? balancingServicesOf(inventory, pod) : []
+    check: ({ spec }, { scene, pod }) => {
+      const [service] = spec.strategy?.type === 'Recreate' && pod ? balancingServicesOf(scene, pod) : []
       return service && `strategy Recreate leaves Service "${service.metadata.name}" without endpoints during a rollout`
     },
   },

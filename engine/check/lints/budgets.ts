@@ -2,31 +2,31 @@
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
 import { treeAt } from '../../std/tree.ts'
-import type { Inventory, Workload } from './inventory.ts'
+import type { IndexedScene, Workload } from './indexed-scene.ts'
 import { isWorkload } from './subjects.ts'
 
 type Scale = 'initial' | 'minimum'
 
 /** Undefined if the manifests do not determine the number, as for a DaemonSet. */
-function replicasOf(inventory: Inventory, pod: Pod, scale: Scale): number | undefined {
-  const { object, applied } = inventory.entryOf(pod)
+function replicasOf(scene: IndexedScene, pod: Pod, scale: Scale): number | undefined {
+  const { object, applied } = scene.entryOf(pod)
   if (object.kind === 'Pod') return 1
   if (!isWorkload(object)) return undefined
   const replicas = (applied.object as Workload).spec.replicas ?? 1
-  const autoscaler = inventory.autoscalerOf(object)
+  const autoscaler = scene.autoscalerOf(object)
   if (autoscaler) return Math.max(autoscaler.spec.minReplicas ?? 1, scale === 'initial' ? replicas : 0)
   // A custom autoscaler, such as KEDA, may own the field.
   const isUnset = treeAt(applied.manifest.object, 'spec', 'replicas') === undefined
-  return isUnset && inventory.isIncomplete(object.metadata.namespace) ? undefined : replicas
+  return isUnset && scene.isIncomplete(object.metadata.namespace) ? undefined : replicas
 }
 
 /** The number of Pods that the budget covers, if it allows none of them to be evicted. */
 export function blockedPodCount(
   { metadata, spec }: PodDisruptionBudget,
-  inventory: Inventory,
+  scene: IndexedScene,
   scale: Scale,
 ): number | undefined {
-  const counts = inventory.selectPods(metadata.namespace, spec.selector).map((pod) => replicasOf(inventory, pod, scale))
+  const counts = scene.selectPods(metadata.namespace, spec.selector).map((pod) => replicasOf(scene, pod, scale))
   if (counts.includes(undefined)) return undefined
   const total = counts.reduce((sum: number, count = 0) => sum + count, 0)
   const allowed =

@@ -1,15 +1,16 @@
 /** Lints about credentials in plain text, and about objects that must fit together. */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service, ValidatingWebhook } from '../../api/types.generated.ts'
-import { type Inventory, knowsAllPods, selectorOfService } from './inventory.ts'
+import { type IndexedScene, isInNeighbour, knowsAllPods, selectorOfService } from './indexed-scene.ts'
 import type { Context, Lints } from './lint.ts'
 import { storedObject } from './scene.ts'
 
 const CREDENTIAL_NAME =
   /(?:^|[_.-])(?:password|passwd|secret|token|credentials?|(?:access|account|api|auth|encryption|private|secret|signing)[_.-]?key)$/i
 
-/** Settings about a credential: `ALLOW_EMPTY_PASSWORD`, `TLS_SECRET`. */
-const SETTING_NAME = /^(?:allow|use|enable|disable|require|skip)[_.-]|(?:tls|cert|pull|existing)[_.-]?secret$/i
+/** Names that only look like credentials: `ALLOW_EMPTY_PASSWORD`, `TLS_SECRET`, `ETCD_INITIAL_CLUSTER_TOKEN`. */
+const SETTING_NAME =
+  /^(?:allow|use|enable|disable|require|skip)[_.-]|(?:tls|cert|pull|existing)[_.-]?secret$|cluster_token$/i
 
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/
 
@@ -17,16 +18,15 @@ const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/
 const NOT_A_CREDENTIAL =
   /^(?:\.{0,2}\/|\w+:\/\/|vault:|\$[({A-Z]|\{\{|<.*>$|(?:true|false|yes|no|on|off|none|null|[01])$)|\s/i
 
-function isCredential(name: string, value: string | undefined, { inventory, object }: Context): boolean {
+function isCredential(name: string, value: string | undefined, { scene, object }: Context): boolean {
   if (!value) return false
   if (PRIVATE_KEY.test(value)) return true
   if (!CREDENTIAL_NAME.test(name) || SETTING_NAME.test(name) || NOT_A_CREDENTIAL.test(value)) return false
-  const namesSecret =
-    /secret$/i.test(name) && storedObject(inventory.world, 'secrets', object.metadata.namespace, value)
+  const namesSecret = /secret$/i.test(name) && storedObject(scene.world, 'secrets', object.metadata.namespace, value)
   return !namesSecret
 }
 
-function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: Inventory): boolean {
+function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: IndexedScene): boolean {
   const { rules = [], namespaceSelector = {}, objectSelector = {} } = webhook
   const namespace = storedObject(world, 'namespaces', undefined, pod.metadata.namespace ?? '')
   const matchesPods = rules.some(
@@ -44,12 +44,12 @@ function interceptsCreation(webhook: ValidatingWebhook, pod: Pod, { world }: Inv
 }
 
 /** Match conditions are not evaluated here, so they are taken to exempt the webhook's Pods. */
-function blocksOwnPods(webhook: ValidatingWebhook, inventory: Inventory): boolean {
+function blocksOwnPods(webhook: ValidatingWebhook, scene: IndexedScene): boolean {
   if (webhook.failurePolicy === 'Ignore' || webhook.matchConditions?.length) return false
   const { name = '', namespace = '' } = webhook.clientConfig.service ?? {}
-  const service = storedObject<Service>(inventory.world, 'services', namespace, name)
-  const pods = service ? inventory.selectPods(namespace, selectorOfService(service)) : []
-  return pods.some((pod) => interceptsCreation(webhook, pod, inventory))
+  const service = storedObject<Service>(scene.world, 'services', namespace, name)
+  const pods = service ? scene.selectPods(namespace, selectorOfService(service)) : []
+  return pods.some((pod) => interceptsCreation(webhook, pod, scene))
 }
 
 export const CONFIGURATION: Lints = {
@@ -97,10 +97,11 @@ export const CONFIGURATION: Lints = {
     why: 'Its Pods get no stable DNS names, so they cannot address each other.',
     fix: 'Add a headless Service (clusterIP: None) with this name, or correct spec.serviceName.',
     field: 'spec.serviceName',
-    check: ({ metadata: { namespace }, spec: { serviceName } }, { inventory }) =>
+    check: ({ metadata: { namespace }, spec: { serviceName } }, { scene }) =>
       serviceName &&
-      !storedObject(inventory.world, 'services', namespace, serviceName) &&
-      knowsAllPods(inventory, namespace) &&
+      !storedObject(scene.world, 'services', namespace, serviceName) &&
+      knowsAllPods(scene, namespace) &&
+      !isInNeighbour(scene, 'Service', namespace, serviceName) &&
       `spec.serviceName names Service "${serviceName}", which is not in the manifests`,
   },
   'webhook-deadlock': {
@@ -110,9 +111,9 @@ export const CONFIGURATION: Lints = {
     why: 'Once all its Pods are gone, neither they nor any other matching Pod can be created.',
     fix: "Exclude the webhook's namespace with a namespaceSelector, or set failurePolicy: Ignore.",
     field: 'webhooks',
-    check: ({ webhooks = [] }, { inventory }) =>
+    check: ({ webhooks = [] }, { scene }) =>
       webhooks
-        .filter((webhook) => blocksOwnPods(webhook, inventory))
+        .filter((webhook) => blocksOwnPods(webhook, scene))
         .map(({ name }) => ({
           message: `webhook "${name}" has failurePolicy Fail and intercepts the creation of its own Pods`,
           value: name,

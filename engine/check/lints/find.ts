@@ -3,7 +3,7 @@ import { grouped } from '../../std/grouped.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { annotationFindings, isIgnored } from './ignore.ts'
-import { takeInventory } from './inventory.ts'
+import { indexScene } from './indexed-scene.ts'
 import type { Context, Problem, Result } from './lint.ts'
 import { type Choice, isEnabled, LINTS, type NamedLint } from './lints.ts'
 import type { Scene } from './scene.ts'
@@ -40,12 +40,12 @@ const crashNote = ({ name }: NamedLint, { applied }: Entry, error: unknown): Fin
 })
 
 /** A lint that throws is reported once, and still runs on the other subjects. */
-export function runLints(scene: Scene, lints: readonly NamedLint[]): readonly Finding[] {
-  const inventory = takeInventory(scene)
+export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Finding[] {
+  const scene = indexScene(input)
   const bySubject = grouped(lints, ({ lint }) => lint.subject)
   const crashes = new Map<string, Finding>()
   const run = (named: NamedLint, entry: Entry, subject: Subject, context: Context): readonly Finding[] => {
-    if (isIgnored(entry.object, named)) return []
+    if (isIgnored(entry.object, named) || (named.lint.onlyIn && scene.hasError(entry))) return []
     try {
       const check = named.lint.check as (subject: unknown, context: Context) => Result
       return problemsOf(check(subject.value, context)).map((problem) => warningOf(named, entry, subject, problem))
@@ -54,8 +54,8 @@ export function runLints(scene: Scene, lints: readonly NamedLint[]): readonly Fi
       return []
     }
   }
-  const warnings = inventory.entries.flatMap((entry) => {
-    const context = { inventory, object: entry.object, source: entry.applied.manifest.object, pod: entry.pod }
+  const warnings = scene.entries.flatMap((entry) => {
+    const context = { scene, object: entry.object, source: entry.applied.manifest.object, pod: entry.pod }
     return subjectsOf(entry).flatMap((subject) =>
       (bySubject.get(subject.kind) ?? []).flatMap((named) => run(named, entry, subject, context)),
     )

@@ -1,14 +1,18 @@
 /** Lints about image references and pull policies. */
 import type { Container } from '../../api/types.generated.ts'
+import { isBadReference, parseImage } from '../../machine/runtime/image-reference.ts'
+import { OFFICIAL_NAMES } from '../../machine/runtime/official-names.ts'
+import { pullProblem } from './image-knowledge.ts'
 import type { Lints, Result } from './lint.ts'
 
+/** Tools such as Skaffold and kustomize replace a bare name like `frontend` with the image that they built. */
+const isPlaceholder = (image: string): boolean =>
+  isBadReference(parseImage(image)) || (!/[/:]/.test(image) && !OFFICIAL_NAMES.includes(image))
+
 function mutableTag({ name, image }: Container): Result {
-  if (!image || image.includes('@') || image.includes('${')) return undefined
-  if (image.endsWith(':latest'))
-    return `container "${name}" uses the mutable tag "latest" of image "${image.slice(0, -7)}"`
-  return (
-    !/:[^/]+$/.test(image) && `container "${name}" uses the mutable tag "latest", because image "${image}" has no tag`
-  )
+  if (!image || image.includes('@') || /:(?!latest$)[^/]+$/.test(image) || isPlaceholder(image)) return undefined
+  const start = `container "${name}" uses the mutable tag "latest"`
+  return image.endsWith(':latest') ? `${start} in image "${image}"` : `${start}, because image "${image}" has no tag`
 }
 
 export const IMAGES: Lints = {
@@ -19,6 +23,15 @@ export const IMAGES: Lints = {
     fix: 'Pin a version or a digest.',
     field: 'image',
     check: mutableTag,
+  },
+  'unknown-image': {
+    subject: 'Container',
+    description: 'A container image is known not to exist.',
+    why: 'The Pod stays in ImagePullBackOff.',
+    fix: 'Correct the image, or describe it under `images` in kubefold.yaml.',
+    field: 'image',
+    onlyIn: 'static',
+    check: (container, { scene }) => pullProblem(scene, container),
   },
   'no-digest': {
     subject: 'Container',

@@ -4,6 +4,7 @@ import type { World } from '../../cluster/world.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { readCertificate, vouchesFor } from '../../std/certificate.ts'
 import { remembered } from '../../std/remembered.ts'
+import { isInNeighbour, knowsAllPods } from './indexed-scene.ts'
 import { addTo } from './label-index.ts'
 import type { Context, Problem, Result } from './lint.ts'
 import { storedObject, storedObjects } from './scene.ts'
@@ -15,13 +16,13 @@ const pathsOf = ({ spec }: Ingress) =>
 /** The AWS Load Balancer Controller takes such a backend from an annotation. */
 const ANNOTATION_BACKEND = 'use-annotation'
 
-function backendProblems({ service: backend }: IngressBackend, { inventory, object }: Context): readonly Problem[] {
-  const { world, isIncomplete, selectPods } = inventory
+function backendProblems({ service: backend }: IngressBackend, { scene, object }: Context): readonly Problem[] {
   const { namespace } = object.metadata
   if (!backend || backend.port?.name === ANNOTATION_BACKEND) return []
-  const service = storedObject<Service>(world, 'services', namespace, backend.name)
+  const service = storedObject<Service>(scene.world, 'services', namespace, backend.name)
   if (!service) {
-    const isDeployedSeparately = isIncomplete(namespace) || selectPods(namespace, {}).length === 0
+    const isDeployedSeparately =
+      !knowsAllPods(scene, namespace) || isInNeighbour(scene, 'Service', namespace, backend.name)
     const message = `backend Service "${backend.name}" is not in the manifests`
     return isDeployedSeparately ? [] : [{ message, value: backend.name }]
   }
@@ -61,9 +62,9 @@ const ingressesByRoute = remembered((world: World) => {
   return index
 })
 
-export const duplicateRoutes = (ingress: Ingress, { inventory }: Context): Result =>
+export const duplicateRoutes = (ingress: Ingress, { scene }: Context): Result =>
   routesOf(ingress).flatMap(({ host, path, key }) => {
-    const sharing = ingressesByRoute(inventory.world).get(key) ?? []
+    const sharing = ingressesByRoute(scene.world).get(key) ?? []
     const other = sharing.find(({ metadata }) => metadata.uid !== ingress.metadata.uid)?.metadata
     if (!other) return []
     return [
@@ -71,10 +72,10 @@ export const duplicateRoutes = (ingress: Ingress, { inventory }: Context): Resul
     ]
   })
 
-export const uncoveredHosts = ({ metadata, spec }: Ingress, { inventory }: Context): Result =>
+export const uncoveredHosts = ({ metadata, spec }: Ingress, { scene }: Context): Result =>
   (spec?.tls ?? []).flatMap(({ hosts = [], secretName = '' }) => {
-    const secret = storedObject<Secret>(inventory.world, 'secrets', metadata.namespace, secretName)
-    const encoded = secret && inventory.isApplied(secret) ? secret.data?.['tls.crt'] : undefined
+    const secret = storedObject<Secret>(scene.world, 'secrets', metadata.namespace, secretName)
+    const encoded = secret && scene.isApplied(secret) ? secret.data?.['tls.crt'] : undefined
     const certificate = encoded === undefined ? undefined : readCertificate(textOfBase64(encoded))
     return (certificate ? hosts.filter((host) => !vouchesFor(certificate, host)) : []).map((host) => ({
       message: `the certificate in Secret "${secretName}" is not valid for host "${host}"`,

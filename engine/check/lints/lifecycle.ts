@@ -2,16 +2,16 @@
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { sameTree, type Tree } from '../../std/tree.ts'
 import { cronJobFailure } from './cronjobs.ts'
-import { balancingServicesOf } from './inventory.ts'
+import { balancingServicesOf } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
 
 const runsToCompletion = ({ spec }: Pod): boolean => (spec.restartPolicy ?? 'Always') !== 'Always'
 
-function noReadinessProbe(pod: Pod, { inventory }: Context): Result {
+function noReadinessProbe(pod: Pod, { scene }: Context): Result {
   const hasProbe = allContainers(pod).some(({ readinessProbe }) => readinessProbe)
   if (hasProbe || runsToCompletion(pod)) return undefined
-  const [service] = balancingServicesOf(inventory, pod).filter(({ spec }) => !spec.publishNotReadyAddresses)
+  const [service] = balancingServicesOf(scene, pod).filter(({ spec }) => !spec.publishNotReadyAddresses)
   const targets = (service?.spec.ports ?? []).map(({ targetPort }) => targetPort)
   const isTarget = ({ ports = [] }: Container): boolean =>
     ports.some(({ name, containerPort }) => targets.includes(containerPort) || (name && targets.includes(name)))
@@ -118,7 +118,7 @@ export const LIFECYCLE: Lints = {
     fix: 'Correct spec.jobTemplate. To try it, run kubectl create job test --from=cronjob/<name>.',
     field: 'spec.jobTemplate',
     onlyIn: 'simulation',
-    check: (cronJob, { inventory }) => cronJobFailure(inventory, cronJob),
+    check: cronJobFailure,
   },
   'overlapping-runs': {
     subject: 'CronJob',

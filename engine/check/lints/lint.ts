@@ -20,7 +20,7 @@ import type {
 } from '../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
 import type { TreeMap } from '../../std/tree.ts'
-import type { Inventory, Workload } from './inventory.ts'
+import type { IndexedScene, Workload } from './indexed-scene.ts'
 
 /** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */
 export interface Subjects {
@@ -45,7 +45,7 @@ export interface Subjects {
 }
 
 export interface Context {
-  readonly inventory: Inventory
+  readonly scene: IndexedScene
   /** The stored object that the subject belongs to. */
   readonly object: KubeObject
   /** The object as the manifest has it, without defaults. */
@@ -81,7 +81,7 @@ interface LintOf<Kind extends keyof Subjects> {
   readonly formerName?: string
   /** Off by default, because many deployments have good reasons not to follow it. */
   readonly isOptional?: true
-  /** `simulation`: needs running Pods. `static`: a simulation reports the same problem as an error. */
+  /** `simulation`: needs running Pods. `static`: a simulation reports the same problem as an error. Either kind skips objects that have an error. */
   readonly onlyIn?: 'simulation' | 'static'
   readonly check: (subject: Subjects[Kind], context: Context) => Result
 }

@@ -13,6 +13,7 @@ import { certificateText } from '../../std/certificate.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { applyManifests } from '../manifests/apply.ts'
 import { type Finding, headline } from '../manifests/finding.ts'
+import { inventoryOf } from '../manifests/inventory.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { findLints, runLints } from './find.ts'
 import { type Choice, choiceProblem, GROUPS, isEnabled, LINTS, lintNamed, type NamedLint } from './lints.ts'
@@ -28,9 +29,10 @@ const CERTIFICATE = base64OfText(
 
 function staticScene(text: string, rules: readonly ImageRule[] = []): Scene {
   const { manifests } = readManifests(text.replaceAll('CERTIFICATE', CERTIFICATE), 'example.yaml')
-  const cluster = configureImages(CLUSTER, { unknownImages: 'stand-in', rules })
+  const images = { unknownImages: 'stand-in', rules } as const
+  const cluster = configureImages(CLUSTER, images)
   const { history, applied, findings } = applyManifests(beginHistory('', 1, cluster), manifests)
-  return { world: history.world, applied, manifests, findings, isStatic: true }
+  return { world: history.world, applied, manifests, findings, images, isStatic: true }
 }
 
 const simulated = (scene: Scene): Scene => ({
@@ -179,10 +181,64 @@ describe('simulated operations', () => {
     expect(messages(simulated(staticScene(withQuota(2))), 'stuck-rollout')).toEqual([])
   })
 
-  test('a CronJob that references a missing ConfigMap fails', () => {
-    const text = example('failing-cronjob')
-      .replace('busybox:1.37', 'example.com/report:1')
-      .replace(/command: .*/, 'envFrom: [{configMapRef: {name: settings}}]')
-    expect(messages(simulated(staticScene(text)), 'failing-cronjob').join()).toContain('configmap "settings" not found')
+  test('a CronJob with a misspelt image fails', () => {
+    const scene = simulated(staticScene(example('failing-cronjob').replace('busybox', 'busybxo')))
+    expect(findLints(scene, only('failing-cronjob'))[0]?.fix).toContain('Did you mean "busybox:1.37"?')
+  })
+
+  test('a CronJob whose Pod exceeds a quota fails', () => {
+    const text = `${withQuota(1)}---\n${example('failing-cronjob').replace('busybox:1.37', 'example.com/report:1')}`
+    expect(messages(simulated(staticScene(text)), 'failing-cronjob').join()).toContain('rejected: exceeded quota: pods')
+  })
+
+  test('a ReadWriteOncePod claim blocks a rollout, and Recreate is the fix', () => {
+    const storage = `
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: data}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOncePod], hostPath: {path: /data}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 1Gi}}}}
+---
+`
+    const volumes = 'spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers'
+    const scene = simulated(staticScene(storage + example('single-replica').replace('spec: {containers', volumes)))
+    const [finding] = findLints({ ...scene, hasInferredNodes: true }, only('stuck-rollout'))
+    expect(finding?.fix).toContain('Recreate')
+  })
+})
+
+describe('configurations that are correct', () => {
+  test.each([
+    ['latest-tag', 'image: nginx ', 'image: frontend '],
+    ['password-in-env', 'DB_PASSWORD, value: hunter2', 'ALLOW_EMPTY_PASSWORD, value: always'],
+    ['password-in-env', 'value: hunter2', "value: '<your password>'"],
+    ['missing-role', 'name: view', 'name: extension-apiserver-authentication-reader'],
+    ['unknown-resource', 'deployments', 'podsecuritypolicies'],
+    ['missing-ingress-backend', '{number: 8080}', '{name: use-annotation}'],
+    [
+      'duplicate-ingress-route',
+      '{name: web}',
+      "{name: web, annotations: {nginx.ingress.kubernetes.io/canary: 'true'}}",
+    ],
+    [
+      'undeclared-target-port',
+      'ports: [{containerPort: 8080}]',
+      "args: ['--listen=:80']\n    ports: [{containerPort: 8080}]",
+    ],
+    [
+      'blocked-dns',
+      '- to: [{podSelector: {matchLabels: {app: db}}}]',
+      '- {to: [{ipBlock: {cidr: 169.254.20.10/32}}], ports: [{port: 53, protocol: UDP}]}',
+    ],
+  ])('%s accepts %s changed to %s', (name, before, after) => {
+    const scene = staticScene(example(name).replace(before, after))
+    expect(scene.applied).toHaveLength(scene.manifests!.length)
+    expect(messages(scene, name)).toEqual([])
+  })
+
+  test('a policy may select the Pods of another application', () => {
+    const text = example('policy-selects-no-pods')
+    const neighbour = inventoryOf(
+      readManifests(text.replace('labels: {app: web}', 'labels: {app: wbe}'), 'other.yaml').manifests,
+    )
+    expect(messages({ ...staticScene(text), neighbours: [neighbour] }, 'policy-selects-no-pods')).toEqual([])
   })
 })

@@ -1,7 +1,7 @@
 /** Checks what NetworkPolicies allow, without depending on how a particular cluster runs its DNS. */
 import { matchesSelector } from '../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../api/types.generated.ts'
-import { selectsNothing } from './inventory.ts'
+import { selectsNothing } from './indexed-scene.ts'
 import type { Context, Result } from './lint.ts'
 import { formatSelector, joinNames, kindAndName } from './wording.ts'
 
@@ -35,24 +35,24 @@ const allowsDns = (policy: NetworkPolicy): boolean =>
   )
 
 /** A policy without egress rules is taken to be meant for Pods that open no connections. */
-export function blockedDns(policy: NetworkPolicy, { inventory }: Context): Result {
+export function blockedDns(policy: NetworkPolicy, { scene }: Context): Result {
   const { metadata, spec } = policy
   if (!restrictsEgress(policy) || !spec.egress?.length || allowsDns(policy)) return undefined
-  const blocked = inventory
+  const blocked = scene
     .selectPods(metadata.namespace, spec.podSelector ?? {})
-    .filter((pod) => !pod.spec.hostNetwork && !inventory.policiesOf(pod).some(allowsDns))
-    .map((pod) => kindAndName(inventory.entryOf(pod).object))
+    .filter((pod) => !pod.spec.hostNetwork && !scene.policiesOf(pod).some(allowsDns))
+    .map((pod) => kindAndName(scene.entryOf(pod).object))
   return blocked.length > 0 && `it blocks egress to DNS (UDP port 53) for ${joinNames(blocked)}`
 }
 
-export function unknownPeers({ metadata: { namespace }, spec }: NetworkPolicy, { inventory }: Context): Result {
+export function unknownPeers({ metadata: { namespace }, spec }: NetworkPolicy, { scene }: Context): Result {
   const peers = [
     ...(spec.ingress ?? []).flatMap(({ from = [] }) => from),
     ...(spec.egress ?? []).flatMap(({ to = [] }) => to),
   ]
   return peers
     .flatMap(({ podSelector, namespaceSelector }) => (podSelector && !namespaceSelector ? [podSelector] : []))
-    .filter((selector) => selectsNothing(inventory, namespace, selector))
+    .filter((selector) => selectsNothing(scene, namespace, selector))
     .map((selector) => ({
       message: `the podSelector (${formatSelector(selector)}) of a rule matches no Pod in namespace "${namespace}"`,
       value: Object.values(selector.matchLabels ?? {})[0],

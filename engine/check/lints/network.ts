@@ -1,6 +1,7 @@
 /** Lints about Services, Ingresses and NetworkPolicies. */
+
+import { selectsNothing } from './indexed-scene.ts'
 import { duplicateRoutes, missingBackends, uncoveredHosts } from './ingresses.ts'
-import { selectsNothing } from './inventory.ts'
 import type { Lints } from './lint.ts'
 import { blockedDns, unknownPeers } from './network-policies.ts'
 import { closedTargetPorts, undeclaredTargetPorts, unknownPortNames } from './service-ports.ts'
@@ -85,8 +86,8 @@ export const NETWORK: Lints = {
     why: 'The policy has no effect: it neither isolates the intended Pods nor allows their traffic.',
     fix: "Use labels of the workload's Pod template in spec.podSelector, or remove the policy.",
     field: 'spec.podSelector',
-    check: ({ metadata: { namespace }, spec: { podSelector = {} } }, { inventory }) =>
-      selectsNothing(inventory, namespace, podSelector) &&
+    check: ({ metadata: { namespace }, spec: { podSelector = {} } }, { scene }) =>
+      selectsNothing(scene, namespace, podSelector) &&
       `spec.podSelector (${formatSelector(podSelector)}) matches no Pod in namespace "${namespace}"`,
   },
   'blocked-dns': {
@@ -114,6 +115,6 @@ export const NETWORK: Lints = {
     fix: 'Add a NetworkPolicy that allows only the traffic that it needs.',
     field: 'metadata.labels',
     isOptional: true,
-    check: (pod, { inventory }) => inventory.policiesOf(pod).length === 0 && 'no NetworkPolicy selects the Pod',
+    check: (pod, { scene }) => scene.policiesOf(pod).length === 0 && 'no NetworkPolicy selects the Pod',
   },
 }

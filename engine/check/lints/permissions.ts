@@ -4,6 +4,7 @@ import { type BindingObject, covers, type PolicyRule, roleOf } from '../../apise
 import { editDistance } from '../../kubectl/suggest.ts'
 import { grouped } from '../../std/grouped.ts'
 import { remembered } from '../../std/remembered.ts'
+import { isInNeighbour } from './indexed-scene.ts'
 import type { Context, Lints, Problem, Result } from './lint.ts'
 import { joinNames, quote } from './wording.ts'
 
@@ -24,9 +25,9 @@ const allowsEverything = (rules: Rules): boolean => VERBS.every((verb) => allows
 
 const CLUSTER_ADMIN: Rules = [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'] }]
 
-function rulesOf(binding: BindingObject, { inventory }: Context): Rules {
+function rulesOf(binding: BindingObject, { scene }: Context): Rules {
   const isClusterAdmin = binding.roleRef.kind === 'ClusterRole' && binding.roleRef.name === 'cluster-admin'
-  return roleOf(inventory.world.server.store, binding)?.rules ?? (isClusterAdmin ? CLUSTER_ADMIN : [])
+  return roleOf(scene.world.server.store, binding)?.rules ?? (isClusterAdmin ? CLUSTER_ADMIN : [])
 }
 
 const isClusterWide = ({ kind }: BindingObject): boolean => kind === 'ClusterRoleBinding'
@@ -78,6 +79,20 @@ const PUBLIC_SUBJECTS: Readonly<Record<string, string>> = {
   'system:serviceaccounts': 'every ServiceAccount in the cluster',
 }
 
+/** Sharing named objects with all authenticated clients is the usual way to publish them. */
+function publicSubjects(binding: BindingObject, context: Context): Result {
+  const { subjects = [], roleRef } = binding
+  const rules = rulesOf(binding, context)
+  const sharesNamedObjects = rules.length > 0 && rules.every(({ resourceNames }) => resourceNames?.length)
+  return subjects
+    .filter(({ name }) => Object.hasOwn(PUBLIC_SUBJECTS, name))
+    .filter(({ name }) => !sharesNamedObjects || PUBLIC_SUBJECTS[name] === 'unauthenticated clients')
+    .map(({ name }) => ({
+      message: `subject "${name}" grants ${roleRef.kind} "${roleRef.name}" to ${PUBLIC_SUBJECTS[name]}`,
+      value: name,
+    }))
+}
+
 /** Every cluster has these, whether or not the simulated one does. */
 const isDefaultRole = ({ kind, name }: BindingObject['roleRef']): boolean =>
   name.startsWith('system:') ||
@@ -85,11 +100,12 @@ const isDefaultRole = ({ kind, name }: BindingObject['roleRef']): boolean =>
     name,
   )
 
-function missingRole(binding: BindingObject, { inventory }: Context): Result {
+function missingRole(binding: BindingObject, { scene }: Context): Result {
   const { roleRef, metadata } = binding
-  if (isDefaultRole(roleRef) || roleOf(inventory.world.server.store, binding)) return undefined
+  if (isDefaultRole(roleRef) || roleOf(scene.world.server.store, binding)) return undefined
   return (
-    !inventory.isIncomplete(metadata.namespace) &&
+    !scene.isIncomplete(metadata.namespace) &&
+    !isInNeighbour(scene, roleRef.kind, roleRef.kind === 'Role' ? metadata.namespace : '', roleRef.name) &&
     `roleRef names ${roleRef.kind} "${roleRef.name}", which is neither in the manifests nor a default role`
   )
 }
@@ -103,10 +119,10 @@ const indexServed = remembered((served: ReturnType<typeof allServed>) => ({
 }))
 
 /**
- * Only reports a resource that is in another built-in group or is written in the singular. Other unknown names may belong to
+ * Only reports a misspelling or a wrong group, unless another rule has it right. Other unknown names may belong to
  * another version of Kubernetes or to a feature gate, and roles often list them for compatibility.
  */
-function unknownResources({ apiGroups = [], resources = [] }: PolicyRule): readonly Problem[] {
+function unknownResources({ apiGroups = [], resources = [] }: PolicyRule, rules: Rules): readonly Problem[] {
   const { groups, byPlural } = indexServed(allServed())
   if (!apiGroups.every((group) => groups.has(group))) return []
   return resources.flatMap((value) => {
@@ -116,7 +132,8 @@ function unknownResources({ apiGroups = [], resources = [] }: PolicyRule): reado
     const lower = name.toLowerCase()
     const spellings = [lower, `${lower}s`, `${lower}es`, lower.replace(/y$/, 'ies')]
     const meant = spellings.flatMap((plural) => byPlural.get(plural) ?? [])[0] ?? nearlyNamed(lower)
-    if (!meant) return []
+    if (!meant || rules.some((rule) => rule.apiGroups?.includes(meant.group) && rule.resources?.includes(meant.plural)))
+      return []
     const message = `a rule names the resource "${name}", which does not exist in API group ${joinNames(apiGroups.map(quote))}`
     return [{ message, value, fix: `Use the resource "${meant.plural}" with the API group "${meant.group}".` }]
   })
@@ -178,13 +195,7 @@ export const PERMISSIONS: Lints = {
     why: 'The permissions are not limited to the clients that need them.',
     fix: 'Bind the role to specific users, groups or ServiceAccounts.',
     field: 'subjects',
-    check: ({ subjects = [], roleRef }) =>
-      subjects
-        .filter(({ name }) => Object.hasOwn(PUBLIC_SUBJECTS, name))
-        .map(({ name }) => ({
-          message: `subject "${name}" grants ${roleRef.kind} "${roleRef.name}" to ${PUBLIC_SUBJECTS[name]}`,
-          value: name,
-        })),
+    check: publicSubjects,
   },
   'missing-role': {
     subject: 'RoleBinding',
@@ -200,7 +211,7 @@ export const PERMISSIONS: Lints = {
     why: 'The API server accepts the rule, but it grants nothing for this resource.',
     fix: 'Use the plural name and the API group that kubectl api-resources shows.',
     field: 'rules',
-    check: ({ rules }) => rules?.flatMap(unknownResources),
+    check: ({ rules }) => rules?.flatMap((rule) => unknownResources(rule, rules)),
   },
   'secrets-of-namespace': {
     subject: 'RoleBinding',

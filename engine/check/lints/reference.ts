@@ -33,7 +33,8 @@ Some lints have a former name, which is accepted everywhere. In JSON output, the
 ## What lints do not conclude
 
 - Nothing follows from the behaviour of a stand-in image, from inferred nodes, or from objects that kubefold assumed to exist.
-- An object is not reported as missing if its namespace has a rejected manifest or a custom resource whose operator may create it.
+- An object is not reported as missing if another application has it, if an operator may create it, or if a manifest of its namespace
+  was rejected.
 - \`--static\` skips the lints that need running Pods, and adds a few whose problems a simulation reports as errors.
 `
 

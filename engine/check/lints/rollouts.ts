@@ -3,7 +3,7 @@ import type { Deployment, PersistentVolumeClaim, Pod } from '../../api/types.gen
 import type { World } from '../../cluster/world.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
 import { remembered } from '../../std/remembered.ts'
-import type { Inventory } from './inventory.ts'
+import type { IndexedScene } from './indexed-scene.ts'
 import type { Problem } from './lint.ts'
 import { allContainers, podsOwnedBy } from './pods.ts'
 import { storedObject } from './scene.ts'
@@ -28,7 +28,7 @@ const hasPlacementConstraints = (pod: Pod): boolean =>
   allContainers(pod).some(({ ports }) => ports?.some(({ hostPort }) => hostPort))
 
 /** The access modes of a claim that was assumed to exist are a guess. */
-const hasExclusiveVolume = ({ world, isApplied }: Inventory, { metadata, spec }: Pod): boolean =>
+const hasExclusiveVolume = ({ world, isApplied }: IndexedScene, { metadata, spec }: Pod): boolean =>
   (spec.volumes ?? []).some(({ persistentVolumeClaim: source }) => {
     const claim =
       source &&
@@ -36,14 +36,14 @@ const hasExclusiveVolume = ({ world, isApplied }: Inventory, { metadata, spec }:
     return claim && isApplied(claim) && claim.spec?.accessModes?.every((mode) => mode.startsWith('ReadWriteOnce'))
   })
 
-function mayGetStuck(inventory: Inventory, entry: Entry): boolean {
+function mayGetStuck(scene: IndexedScene, entry: Entry): boolean {
   const { object, pod } = entry
   if (object.kind !== 'Deployment' || !isWorkload(object) || !pod) return false
-  if (!mustSurge(object as Deployment) || !isRolledOut(object as Deployment) || inventory.hasError(entry)) return false
+  if (!mustSurge(object as Deployment) || !isRolledOut(object as Deployment) || scene.hasError(entry)) return false
   return (
-    (!inventory.hasInferredNodes && hasPlacementConstraints(pod)) ||
-    hasExclusiveVolume(inventory, pod) ||
-    mayExceedQuota(inventory.world, pod)
+    (!scene.hasInferredNodes && hasPlacementConstraints(pod)) ||
+    hasExclusiveVolume(scene, pod) ||
+    mayExceedQuota(scene.world, pod)
   )
 }
 
@@ -51,18 +51,18 @@ const current = (world: World, deployment: Deployment): Deployment =>
   storedObject(world, 'deployments.apps', deployment.metadata.namespace, deployment.metadata.name) ?? deployment
 
 /** A lack of CPU or memory is never reported: it says more about the simulated nodes than about the manifests. */
-function schedulingBlocker({ status }: Pod, { hasInferredNodes }: Inventory): string | undefined {
+function schedulingBlocker({ status }: Pod, { hasInferredNodes }: IndexedScene): string | undefined {
   const message = status?.conditions?.find(({ type, status }) => type === 'PodScheduled' && status === 'False')?.message
   if (!message || message.includes('Insufficient')) return undefined
   return hasInferredNodes && !message.includes('ReadWriteOncePod') ? undefined : message.replace(/ preemption: .*/, '')
 }
 
-function blockerOf(inventory: Inventory, world: World, deployment: Deployment): string | undefined {
+function blockerOf(scene: IndexedScene, world: World, deployment: Deployment): string | undefined {
   const failure = current(world, deployment).status?.conditions?.find(({ type }) => type === 'ReplicaFailure')
   if (failure?.message) return withoutPodName(failure.message)
   return podsOwnedBy(world, deployment)
     .filter(({ status }) => status?.phase === 'Pending')
-    .map((pod) => schedulingBlocker(pod, inventory) ?? warningAbout(world, pod, ['FailedAttachVolume']))
+    .map((pod) => schedulingBlocker(pod, scene) ?? warningAbout(world, pod, ['FailedAttachVolume']))
     .find(Boolean)
 }
 
@@ -71,18 +71,18 @@ function restart(world: World, { metadata: { namespace, name } }: Deployment): W
   return sendRequest(world, 'PATCH', `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`, patch)
 }
 
-const stuckRollouts = remembered((inventory: Inventory) => {
-  const candidates = inventory.entries.filter((entry) => mayGetStuck(inventory, entry))
+const stuckRollouts = remembered((scene: IndexedScene) => {
+  const candidates = scene.entries.filter((entry) => mayGetStuck(scene, entry))
   const deployments = candidates.map(({ object }) => object as Deployment)
-  return findStuck(inventory.world, deployments, {
+  return findStuck(scene.world, deployments, {
     start: restart,
     isDone: (world, deployment) => isRolledOut(current(world, deployment)),
-    blockerOf: (world, deployment) => blockerOf(inventory, world, deployment),
+    blockerOf: (world, deployment) => blockerOf(scene, world, deployment),
   })
 })
 
-export function rolloutBlocker(inventory: Inventory, { metadata }: Deployment): Problem | undefined {
-  const cause = stuckRollouts(inventory).get(metadata.uid)
+export function rolloutBlocker(scene: IndexedScene, { metadata }: Deployment): Problem | undefined {
+  const cause = stuckRollouts(scene).get(metadata.uid)
   if (!cause) return undefined
   const isVolume = /Multi-Attach|ReadWriteOncePod/.test(cause)
   const reason = isVolume
@@ -90,7 +90,7 @@ export function rolloutBlocker(inventory: Inventory, { metadata }: Deployment): 
     : `the new Pod cannot be ${cause.includes('quota') ? 'created within the ResourceQuota' : 'scheduled'}`
   return {
     message: `a simulated rolling update got stuck, because ${reason}`,
-    details: [cause],
+    details: [cause.replace(/ Volume is already used by.*/, '')],
     fix: isVolume ? 'Set spec.strategy.type: Recreate, or use a StatefulSet or a ReadWriteMany volume.' : undefined,
   }
 }

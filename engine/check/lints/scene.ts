@@ -2,8 +2,10 @@
 import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
 import type { Applied } from '../manifests/apply.ts'
 import type { Finding } from '../manifests/finding.ts'
+import type { Inventory } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 
 export interface Scene {
@@ -16,6 +18,11 @@ export interface Scene {
   readonly hasInferredNodes?: boolean
   /** All manifests, including those that were rejected or skipped: they may supply what seems to be missing. */
   readonly manifests?: readonly Manifest[]
+  /** Some of the input could not be read, and may contain what seems to be missing. */
+  readonly hasUnreadInput?: boolean
+  /** Objects that share the cluster: those of other applications and of `cluster.existing`. */
+  readonly neighbours?: readonly Inventory[]
+  readonly images?: ImageSettings
   /** What has been reported already. Objects with an error are not simulated further. */
   readonly findings?: readonly Finding[]
 }

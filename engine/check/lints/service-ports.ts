@@ -3,26 +3,28 @@ import type { Container, Pod, Service, ServicePort } from '../../api/types.gener
 import { machinesOf } from '../../cluster/network.ts'
 import type { World } from '../../cluster/world.ts'
 import { connect } from '../../machine/network/trace.ts'
+import { conditionOf } from '../manifests/pod-problems.ts'
 import { didYouMean } from '../schema/problems.ts'
-import { type Inventory, selectorOfService } from './inventory.ts'
+import { hasGuessedPorts } from './image-knowledge.ts'
+import { type IndexedScene, selectorOfService } from './indexed-scene.ts'
 import type { Context, Result } from './lint.ts'
 import { allContainers } from './pods.ts'
-import { hasGuessedPorts } from './stand-ins.ts'
 import { joinNames, kindAndName, quote, unique } from './wording.ts'
 
-const podsBehind = (service: Service, inventory: Inventory): readonly Pod[] =>
-  inventory.selectPods(service.metadata.namespace, selectorOfService(service))
+const podsBehind = (service: Service, scene: IndexedScene): readonly Pod[] =>
+  scene.selectPods(service.metadata.namespace, selectorOfService(service))
 
 const declaredPorts = (pod: Pod) => allContainers(pod).flatMap(({ ports = [] }) => ports)
 
 const targetOf = ({ port, targetPort }: ServicePort): number | string => targetPort ?? port
 
-export function unknownPortNames(service: Service, { inventory }: Context): Result {
+export function unknownPortNames(service: Service, { scene }: Context): Result {
   const targets = (service.spec.ports ?? []).map(targetOf).filter((target) => typeof target === 'string')
-  const pods = targets.length > 0 ? podsBehind(service, inventory) : []
+  const pods = targets.length > 0 ? podsBehind(service, scene) : []
   if (pods.length === 0) return undefined
   const names = unique(pods.flatMap(declaredPorts).flatMap(({ name }) => name ?? []))
-  const declared = names.length > 0 ? `Their named ports are ${joinNames(names.map(quote))}.` : 'They name no ports.'
+  const declared =
+    names.length > 0 ? `The Pods declare ${joinNames(names.map(quote))}.` : 'The Pods have no named ports.'
   return targets
     .filter((target) => !names.includes(target))
     .map((target) => ({
@@ -33,27 +35,25 @@ export function unknownPortNames(service: Service, { inventory }: Context): Resu
     }))
 }
 
-const isReady = ({ status }: Pod): boolean =>
-  status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
-
 /** Whether the simulation shows on which ports the Pod really listens. */
-const isObservable = (world: World, pod: Pod): boolean => isReady(pod) && !hasGuessedPorts(world, pod)
+const isObservable = (scene: IndexedScene, pod: Pod): boolean =>
+  conditionOf(pod, 'Ready')?.status === 'True' && !hasGuessedPorts(scene, pod)
 
 function refusesConnections(world: World, { spec, status }: Pod, port: number): boolean {
   const from = { of: 'machine', node: spec.nodeName ?? '' } as const
   return connect(machinesOf(world), from, status?.podIP ?? '', port).verdict.outcome === 'closed'
 }
 
-export function closedTargetPorts(service: Service, { inventory }: Context): Result {
-  const pods = podsBehind(service, inventory).filter((pod) => isObservable(inventory.world, pod))
+export function closedTargetPorts(service: Service, { scene }: Context): Result {
+  const pods = podsBehind(service, scene).filter((pod) => isObservable(scene, pod))
   return (service.spec.ports ?? []).flatMap((servicePort) => {
     if ((servicePort.protocol ?? 'TCP') !== 'TCP') return []
     const target = targetOf(servicePort)
     return pods.flatMap((pod) => {
       const port =
         typeof target === 'number' ? target : declaredPorts(pod).find(({ name }) => name === target)?.containerPort
-      if (port === undefined || !refusesConnections(inventory.world, pod, port)) return []
-      const owner = kindAndName(inventory.entryOf(pod).object)
+      if (port === undefined || !refusesConnections(scene.world, pod, port)) return []
+      const owner = kindAndName(scene.entryOf(pod).object)
       return [
         { message: `it forwards to port ${port}, but no container of ${owner} listens on it`, value: `${target}` },
       ]
@@ -66,14 +66,14 @@ const mentionsPort = (container: Container, port: number): boolean =>
   new RegExp(`(?<!\\d)${port}(?!\\d)`).test(JSON.stringify(container))
 
 /** Declaring ports is optional, so this only reports Pods that declare some, none of which the Service uses. */
-export function undeclaredTargetPorts(service: Service, { inventory }: Context): Result {
+export function undeclaredTargetPorts(service: Service, { scene }: Context): Result {
   const targets = (service.spec.ports ?? []).map(targetOf)
-  const pods = podsBehind(service, inventory)
+  const pods = podsBehind(service, scene)
   if (targets.length === 0 || pods.length === 0 || service.spec.clusterIP === 'None') return undefined
   const contradicts = (pod: Pod): boolean =>
     pod.spec.containers.every(({ ports }) => ports?.length) &&
     targets.every((port) => typeof port === 'number' && !allContainers(pod).some((one) => mentionsPort(one, port))) &&
-    !isObservable(inventory.world, pod)
+    !isObservable(scene, pod)
   if (!pods.every(contradicts)) return undefined
   const declared = unique(pods.flatMap(declaredPorts).map(({ containerPort }) => `${containerPort}`))
   return {

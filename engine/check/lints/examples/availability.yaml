@@ -231,28 +231,6 @@ metadata: {name: web}
 spec:
   # fix: priorityClassName: shop
   containers: [{name: web, image: 'nginx:1.27'}]
-### missing-scale-target
-apiVersion: autoscaling/v2
-kind: HorizontalPodAutoscaler
-metadata: {name: web}
-spec:
-  maxReplicas: 9
-  scaleTargetRef:
-    apiVersion: apps/v1
-    kind: Deployment
-    name: wbe # fix: name: web
----
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec:
-      containers:
-      - name: web
-        image: nginx:1.27
 ### utilization-without-requests
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

@@ -1,6 +1,5 @@
 /** Indexes of the relations between objects. They are built once, so that no lint scans a collection for each subject. */
 import type { KubeObject } from '../../api/object.ts'
-import { kindOfObject } from '../../api/schema-table.ts'
 import type { LabelSelector } from '../../api/selector.ts'
 import type {
   Deployment,
@@ -12,16 +11,18 @@ import type {
   Service,
   StatefulSet,
 } from '../../api/types.generated.ts'
-import { treeAt } from '../../std/tree.ts'
-import { titleOf } from '../manifests/identity.ts'
-import type { Manifest } from '../manifests/manifest.ts'
+import { remembered } from '../../std/remembered.ts'
+import { possibleCreator } from '../cluster/operators.ts'
+import { namespaceOf, titleOf } from '../manifests/identity.ts'
+import { inventoryOf } from '../manifests/inventory.ts'
+import { isCustomResource } from '../manifests/unknown-kind.ts'
 import { addTo, indexByLabels, type PodSelection } from './label-index.ts'
 import { type Scene, storedObjects } from './scene.ts'
 import { type Entry, entriesOf } from './subjects.ts'
 
 export type Workload = Deployment | ReplicaSet | StatefulSet
 
-export interface Inventory extends Scene {
+export interface IndexedScene extends Scene {
   readonly entries: readonly Entry[]
   /** Selects among the `Pod` subjects: one Pod for each manifest that creates Pods. */
   readonly selectPods: PodSelection
@@ -52,7 +53,7 @@ function bySelectedPod<T extends KubeObject>(
   return (pod) => selecting.get(pod) ?? []
 }
 
-function indexAutoscalers({ world }: Scene): Inventory['autoscalerOf'] {
+function indexAutoscalers({ world }: Scene): IndexedScene['autoscalerOf'] {
   const byTarget = new Map(
     storedObjects<HorizontalPodAutoscaler>(world, 'horizontalpodautoscalers.autoscaling').map((autoscaler) => {
       const { kind, name } = autoscaler.spec.scaleTargetRef
@@ -62,21 +63,22 @@ function indexAutoscalers({ world }: Scene): Inventory['autoscalerOf'] {
   return ({ kind, metadata }) => byTarget.get(`${kind} ${metadata.namespace}/${metadata.name}`)
 }
 
-/** Common custom resources whose controllers create no Pods or Services. */
-const PASSIVE_KIND =
-  /(?:Monitor|Rule|Route|Policy|Certificate|Issuer|Secret|SecretStore|VirtualService|ServiceEntry|Sidecar|Config|Class)$/
-
-function incompleteNamespaces({ applied, manifests }: Scene): ReadonlySet<string> {
+/** The answer is computed on first use, because it is only needed when something seems to be missing. */
+const gapsOf = remembered(({ applied, manifests = applied.map(({ manifest }) => manifest) }: Scene) => {
   const accepted = new Set(applied.map(({ manifest }) => manifest))
-  const hidesObjects = (manifest: Manifest): boolean => {
-    const kind = String(manifest.object.kind)
-    return kindOfObject(String(manifest.object.apiVersion), kind) ? !accepted.has(manifest) : !PASSIVE_KIND.test(kind)
+  const rejected = manifests.filter((manifest) => !accepted.has(manifest) && !isCustomResource(manifest))
+  return {
+    hasOperator: possibleCreator(inventoryOf(manifests), 'pods') !== undefined,
+    namespaces: new Set(rejected.map(namespaceOf)),
   }
-  const namespaceOf = ({ object }: Manifest): string => String(treeAt(object, 'metadata', 'namespace') ?? 'default')
-  return new Set((manifests ?? [...accepted]).filter(hidesObjects).map(namespaceOf))
+})
+
+function isIncomplete(scene: Scene, namespace = 'default'): boolean {
+  const { hasOperator, namespaces } = gapsOf(scene)
+  return scene.hasUnreadInput === true || hasOperator || namespaces.has(namespace)
 }
 
-export function takeInventory(scene: Scene): Inventory {
+export function indexScene(scene: Scene): IndexedScene {
   const { world, findings = [] } = scene
   const entries = entriesOf(scene)
   const entryByPod = new Map(entries.flatMap((entry) => (entry.pod ? [[entry.pod, entry] as const] : [])))
@@ -84,7 +86,6 @@ export function takeInventory(scene: Scene): Inventory {
   const budgets = storedObjects<PodDisruptionBudget>(world, 'poddisruptionbudgets.policy')
   const policies = storedObjects<NetworkPolicy>(world, 'networkpolicies.networking.k8s.io')
   const appliedUids = new Set(entries.map(({ object }) => object.metadata.uid))
-  const incomplete = incompleteNamespaces(scene)
   const failed = new Set(findings.filter(({ severity }) => severity === 'error').map(({ object }) => object))
   return {
     ...scene,
@@ -96,26 +97,35 @@ export function takeInventory(scene: Scene): Inventory {
     policiesOf: bySelectedPod(policies, selectPods, ({ spec }) => spec.podSelector ?? {}),
     autoscalerOf: indexAutoscalers(scene),
     isApplied: ({ metadata }) => appliedUids.has(metadata.uid),
-    isIncomplete: (namespace = 'default') => incomplete.has(namespace),
+    isIncomplete: (namespace) => isIncomplete(scene, namespace),
     hasError: ({ applied }) => failed.size > 0 && failed.has(titleOf(applied.manifest)),
   }
 }
 
 /** Whether the manifests show what runs in a namespace. If they have no Pods there, those are deployed separately. */
-export const knowsAllPods = (inventory: Inventory, namespace: string | undefined): boolean =>
-  !inventory.isIncomplete(namespace) && inventory.selectPods(namespace, {}).length > 0
+export const knowsAllPods = (scene: IndexedScene, namespace: string | undefined): boolean =>
+  !scene.isIncomplete(namespace) && scene.selectPods(namespace, {}).length > 0
 
 /** Labels that controllers add to Pods, and that templates therefore lack. */
 const CONTROLLER_LABEL =
   /^(?:statefulset\.kubernetes\.io\/|apps\.kubernetes\.io\/|batch\.kubernetes\.io\/|job-name$|controller-|pod-template-)/
 
 /** Whether it is certain that a selector matches no Pod. */
-export function selectsNothing(inventory: Inventory, namespace: string | undefined, selector: LabelSelector): boolean {
+export function selectsNothing(scene: IndexedScene, namespace: string | undefined, selector: LabelSelector): boolean {
   const keys = [...Object.keys(selector.matchLabels ?? {}), ...(selector.matchExpressions ?? []).map(({ key }) => key)]
   if (keys.some((key) => CONTROLLER_LABEL.test(key))) return false
-  return inventory.selectPods(namespace, selector).length === 0 && knowsAllPods(inventory, namespace)
+  if (scene.selectPods(namespace, selector).length > 0 || !knowsAllPods(scene, namespace)) return false
+  return !scene.neighbours?.some(({ selected }) => selected(namespace ?? '', selector).length > 0)
 }
 
+/** Whether a neighbour has the object. The namespace of a cluster-scoped object is empty. */
+export const isInNeighbour = (
+  { neighbours = [] }: Scene,
+  kind: string,
+  namespace: string | undefined,
+  name: string,
+): boolean => neighbours.some(({ find }) => find(kind, namespace ?? '', name))
+
 /** The Services that balance traffic over a Pod. Headless Services only give it a DNS name. */
-export const balancingServicesOf = (inventory: Inventory, pod: Pod): readonly Service[] =>
-  inventory.servicesOf(pod).filter(({ spec }) => spec.clusterIP !== 'None')
+export const balancingServicesOf = (scene: IndexedScene, pod: Pod): readonly Service[] =>
+  scene.servicesOf(pod).filter(({ spec }) => spec.clusterIP !== 'None')

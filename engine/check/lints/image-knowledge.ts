@@ -1,0 +1,32 @@
+/** What is known about a container's image. Lints conclude nothing from the guessed behaviour of a stand-in. */
+import type { Container, Pod } from '../../api/types.generated.ts'
+import { standInOf } from '../../machine/images/catalogue.ts'
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { classifyImage } from '../images/classify.ts'
+import type { Problem } from './lint.ts'
+import type { Scene } from './scene.ts'
+
+const NO_RULES: ImageSettings = { unknownImages: 'stand-in', rules: [] }
+
+export const isStandIn = ({ images = NO_RULES }: Scene, pod: Pod, container: Container): boolean =>
+  standInOf(images, pod, container) !== undefined
+
+/** The ports of a stand-in are known only if an image rule lists them. */
+export function hasGuessedPorts({ images = NO_RULES }: Scene, pod: Pod): boolean {
+  const sidecars = (pod.spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always')
+  return [...pod.spec.containers, ...sidecars].some((container) => {
+    const standIn = standInOf(images, pod, container)
+    return standIn !== undefined && !standIn.rule?.listens
+  })
+}
+
+export function pullProblem({ images = NO_RULES }: Scene, container: Container): Problem | undefined {
+  const { name, image } = container
+  const found = image === undefined ? undefined : classifyImage(image, images, container)
+  if (found?.is !== 'unavailable') return undefined
+  return {
+    message: `image "${image}" of container "${name}" cannot be pulled: ${found.reason}`,
+    value: image,
+    fix: found.fix,
+  }
+}
