@@ -2,6 +2,7 @@
 import type { CronJob, Job, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { remembered } from '../../std/remembered.ts'
+import { seconds } from '../../std/time.ts'
 import { statusesOf } from '../manifests/pod-problems.ts'
 import { pullProblem } from './image-knowledge.ts'
 import type { IndexedScene } from './indexed-scene.ts'
@@ -73,7 +74,12 @@ function isDecided(world: World, cronJob: CronJob): boolean {
 
 const failedRuns = remembered((scene: IndexedScene) => {
   const cronJobs = scene.entries.filter((entry) => mayFail(scene, entry)).map(({ object }) => object as CronJob)
-  return findStuck(scene.world, cronJobs, { start: createJob, isDone: isDecided, blockerOf: failureOf })
+  return findStuck(scene.world, cronJobs, {
+    start: createJob,
+    timeLimit: seconds(90),
+    isDone: isDecided,
+    blockerOf: failureOf,
+  })
 })
 
 export function cronJobFailure({ metadata }: CronJob, { scene, pod }: Context): Result {

@@ -3,6 +3,7 @@ import type { Deployment, PersistentVolumeClaim, Pod } from '../../api/types.gen
 import type { World } from '../../cluster/world.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
 import { remembered } from '../../std/remembered.ts'
+import { minutes } from '../../std/time.ts'
 import type { IndexedScene } from './indexed-scene.ts'
 import type { Problem } from './lint.ts'
 import { allContainers, podsOwnedBy } from './pods.ts'
@@ -76,6 +77,8 @@ const stuckRollouts = remembered((scene: IndexedScene) => {
   const deployments = candidates.map(({ object }) => object as Deployment)
   return findStuck(scene.world, deployments, {
     start: restart,
+    // After six minutes, a volume is detached by force.
+    timeLimit: minutes(5),
     isDone: (world, deployment) => isRolledOut(current(world, deployment)),
     blockerOf: (world, deployment) => blockerOf(scene, world, deployment),
   })

@@ -7,7 +7,7 @@ import type { World } from '../../cluster/world.ts'
 import { grouped } from '../../std/grouped.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
 import { remembered } from '../../std/remembered.ts'
-import { minutes, seconds } from '../../std/time.ts'
+import { type Millis, seconds } from '../../std/time.ts'
 import { allContainers } from './pods.ts'
 import { storedObjects } from './scene.ts'
 
@@ -21,15 +21,13 @@ export function sendRequest(world: World, method: 'POST' | 'PATCH', path: string
 
 export interface Operation<Target extends KubeObject> {
   readonly start: (world: World, target: Target) => World
+  readonly timeLimit: Millis
   readonly isDone: (world: World, target: Target) => boolean
   /** What keeps the operation from progressing at this moment. */
   readonly blockerOf: (world: World, target: Target) => string | undefined
 }
 
 const POLL_INTERVAL = seconds(5)
-
-/** Less than the six minutes after which a volume is detached by force. */
-const TIME_LIMIT = minutes(5)
 
 /** An operation is stuck once all that remain have been blocked for this long. It exceeds the default grace period. */
 const STUCK_AFTER = seconds(45)
@@ -38,11 +36,11 @@ const STUCK_AFTER = seconds(45)
 export function findStuck<Target extends KubeObject>(
   start: World,
   targets: readonly Target[],
-  { start: begin, isDone, blockerOf }: Operation<Target>,
+  { start: begin, isDone, blockerOf, timeLimit }: Operation<Target>,
 ): ReadonlyMap<string, string> {
   let world = targets.reduce((next, target) => begin(next, target), start)
   let pending = targets.map((target) => ({ target, blocker: undefined as string | undefined, blockedFor: 0 }))
-  for (let elapsed = 0; elapsed < TIME_LIMIT && pending.some(({ blockedFor }) => blockedFor < STUCK_AFTER); ) {
+  for (let elapsed = 0; elapsed < timeLimit && pending.some(({ blockedFor }) => blockedFor < STUCK_AFTER); ) {
     elapsed += POLL_INTERVAL
     world = run(world, start.now + elapsed)
     pending = pending
@@ -70,8 +68,7 @@ export const warningAbout = (world: World, { metadata }: KubeObject, reasons: re
     ?.findLast(({ reason = '' }) => reasons.includes(reason))?.message
 
 /** Removes the name of a Pod that only existed in the copy. */
-export const withoutPodName = (message: string): string =>
-  message.replace(/^(?:Error creating: )?pods "[^"]*" is forbidden: /, '')
+export const withoutPodName = (message: string): string => message.replace(/^.*?pods "[^"]*" is forbidden: /, '')
 
 const milli = (quantity: string | number | undefined): number =>
   milliValueOfQuantity(quantityOf(String(quantity ?? '0')))
