@@ -44,6 +44,9 @@ function createJob(world: World, cronJob: CronJob): World {
   return sendRequest(world, 'POST', `/apis/batch/v1/namespaces/${cronJob.metadata.namespace}/jobs`, job)
 }
 
+/** The real image may have a command that its model lacks. */
+const COMMAND_NOT_FOUND = 127
+
 function podFailure(pod: Pod): string | undefined {
   if (!isSelfContained(pod)) return undefined
   for (const { name, state, lastState } of statusesOf(pod)) {
@@ -51,7 +54,7 @@ function podFailure(pod: Pod): string | undefined {
     if (reason === 'CreateContainerConfigError')
       return `container "${name}" cannot start: ${message?.replace(/ \(pod: .*/, '')}`
     const exitCode = (state?.terminated ?? lastState?.terminated)?.exitCode
-    if (exitCode) return `container "${name}" exits with code ${exitCode}`
+    if (exitCode && exitCode !== COMMAND_NOT_FOUND) return `container "${name}" exits with code ${exitCode}`
   }
   return undefined
 }

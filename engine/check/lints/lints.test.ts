@@ -164,10 +164,13 @@ describe('no conclusions from guesses', () => {
     expect(messages(staticScene(text), 'missing-service')).toEqual([])
   })
 
-  test('a CronJob that uses the network is not judged by its exit code', () => {
-    const text = example('failing-cronjob').replace('[cat, /data/report]', "[wget, 'http://reports.example']")
-    expect(messages(simulated(staticScene(text)), 'failing-cronjob')).toEqual([])
-  })
+  test.each(["[wget, 'http://reports.example']", '[sh, -c, unmodelled]'])(
+    'a CronJob that runs %s is not judged',
+    (command) => {
+      const text = example('failing-cronjob').replace('[cat, /data/report]', command)
+      expect(messages(simulated(staticScene(text)), 'failing-cronjob')).toEqual([])
+    },
+  )
 })
 
 describe('simulated operations', () => {
