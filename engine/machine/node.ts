@@ -20,6 +20,7 @@ import { added } from './kubelet/pod-changes.ts'
 import { IDLE_WORKER, isOver, NONE, type PodRecord } from './kubelet/pod-record.ts'
 import { wake } from './kubelet/pod-worker.ts'
 import { resumed } from './kubelet/probe-worker.ts'
+import { withStoredReadiness } from './kubelet/reconcile-readiness.ts'
 import { withDelivered } from './kubelet/size.ts'
 import { FLANNEL_CONDITION, flannelAnnotations, flannelStarts } from './network/flannel.ts'
 import { changingStatus, isNetworkReady, type NodeStatus, nodeConditions, nodeStatus } from './node-status.ts'
@@ -133,7 +134,7 @@ function takeUp(turn: Turn, record: PodRecord, pod: Pod | undefined): void {
     stopping: NONE,
     failures: NONE,
   }
-  keepRecord(turn, wake(turn, fresh))
+  keepRecord(turn, wake(turn, pod ? withStoredReadiness(fresh, pod) : fresh))
 }
 
 /** A kubelet that has just begun knows an address only from a sandbox that is still there. */

@@ -15,6 +15,7 @@ import { staticPods } from './late.ts'
 import { sayWhatIsNotModelled } from './not-modelled.ts'
 import { isOver, newRecord, type PodRecord, withWorker } from './pod-record.ts'
 import { wake } from './pod-worker.ts'
+import { wasMarkedNotReady, withStoredReadiness } from './reconcile-readiness.ts'
 import { recordFrom } from './resting-pod.ts'
 import { deliveredPod, withDelivered } from './size.ts'
 import { deleteWhenDone, tellStatus } from './tell-status.ts'
@@ -71,7 +72,8 @@ export const concernsUs = (old: Pod, pod: Pod): boolean =>
   old.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
   old.metadata.labels !== pod.metadata.labels ||
   old.metadata.annotations !== pod.metadata.annotations ||
-  gatesChanged(old, pod)
+  gatesChanged(old, pod) ||
+  wasMarkedNotReady(old, pod)
 
 function gatesChanged(old: Pod, pod: Pod): boolean {
   const gates = pod.spec.readinessGates
@@ -82,7 +84,7 @@ function gatesChanged(old: Pod, pod: Pod): boolean {
 }
 
 function updated(turn: Turn, known: PodRecord, pod: Pod): PodRecord {
-  const record = withDelivered(turn, known, pod)
+  const record = withStoredReadiness(withDelivered(turn, known, pod), pod)
   const wasDeleting = isDeleting(known.pod)
   if (isDeleting(pod) && !wasDeleting) return beginDeletion(turn, record)
   if (isOver(record)) return deleteWhenDone(turn, record)
