@@ -1,9 +1,10 @@
 /** `kubefold check`: reads the flags, runs the checker, and prints its report. */
 import { DEFAULT_CONFIG } from '../engine/check/config/config.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
+import { stepFiles } from '../engine/check/spec/input-source.ts'
 import { seedOf } from './begin.ts'
 import { loadConfig } from './check/config.ts'
-import { manifestFiles, readStandardInput } from './check/files.ts'
+import { diskFiles, manifestFiles, readStandardInput } from './check/files.ts'
 import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, timeoutOf } from './check/flags.ts'
 import { ABOUT, DETAILS } from './check/help.ts'
 import { choiceOf, listOfLints } from './check/lints.ts'
@@ -24,7 +25,11 @@ function runEach(given: Given, paths: readonly string[]): number {
   const [runs, checks] = [runsOf(given), manifestFiles(given.args)]
   const options = { seed: seedOf(given), ...(runs !== undefined && { runs }) }
   const rows = manifestFiles(paths).map(
-    (other) => [other.path, checks.flatMap((file) => runChecksWith(file, other, options))] as const,
+    (other) =>
+      [
+        other.path,
+        checks.flatMap((file) => runChecksWith(file, other, { ...options, find: stepFiles(diskFiles, file.path) })),
+      ] as const,
   )
   process.stdout.write(tableText(rows))
   const verdicts = rows.flatMap(([, results]) => results.map(({ is }) => is))

@@ -1,7 +1,4 @@
-/**
- * Checks as people write them, in tests/checks: ways in which clusters get stuck that no look at a manifest shows, each with its mended twin.
- * What is broken must be found, and the twin must hold.
- */
+/** The example Checks in tests/checks. Each defect must be found and explained, and its fixed twin must hold. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
@@ -10,24 +7,23 @@ import { parseFlags } from '../cli/command.ts'
 
 const FOLDER = join(import.meta.dirname, 'checks')
 
-/** What is told of those that are broken. */
+/** What the report of each defective example contains. */
 const BROKEN: Readonly<Record<string, RegExp>> = {
-  'all-on-one-node': /ready\(\)\.size\(\) is 0\n.*\n.*fault: NodeCrash, on: node-1/,
-  'bad-image-stays':
-    /statefulsets\.apps default\/db: 2 of 3 replicas became ready; .*redis:nope.*, 300 s after all was calm/,
-  'controller-sends-twice': /jobs\.size\(\) > 1 is true\n.*\n.*\n.*fault: ContainerCrash, on: default\/postmaster/,
+  'all-on-one-node': /ready\(\)\.size\(\) is 0\n.*fault: NodeCrash, target: node-1/s,
+  'bad-image-stays': /StatefulSet db is not ready: 2 of 3 replicas.*\n.*redis:nope/,
+  'controller-sends-twice': /jobs\.size\(\) is 2\n.*fault: ContainerCrash, target: default\/postmaster/s,
   'drain-without-end': /it does not hold for Pod web-/,
   'jobs-pile-up': /\.size\(\) is 3/,
-  'names-behind-a-wall': /reaches\('app=client', 'web:80'\) is false/,
-  'quota-without-room': /it does not hold for Pod web-/,
-  'requests-lost-in-rollout': /answers\('web:80'\) is false/,
-  'rollout-without-room': /it does not hold for Deployment web/,
+  'names-behind-a-wall': /the DNS lookup of "web" times out/,
+  'quota-without-room': /cannot create Pods: .*exceeded quota/,
+  'requests-lost-in-rollout': /has shut down but is still an endpoint\n +The outage lasted \d+ms/,
+  'rollout-without-room': /anti-affinity.*\n.*Deployment web is not rolled out: 1 of 3 replicas are updated/,
   'skew-after-rollout': /it does not hold for Node node-\d/,
 }
 
 const names = readdirSync(FOLDER).map((file) => file.replace('.yaml', ''))
 
-test('every broken one has a twin', () => {
+test('every defective example has a fixed twin', () => {
   expect(names.length).toBe(2 * Object.keys(BROKEN).length)
   expect(names).toEqual(expect.arrayContaining(Object.keys(BROKEN)))
 })
@@ -37,7 +33,7 @@ test.each(names)('%s', async (name) => {
   const code = await check.run(parseFlags(check, [join(FOLDER, `${name}.yaml`)]))
   const text = log.mock.calls.map(([line]) => String(line)).join('\n')
   log.mockRestore()
-  const says = BROKEN[name]
-  expect(text).toMatch(says ?? /^Check [\w-]+: \d held; \d+ runs?\.\n/)
-  expect(code).toBe(says ? 1 : 0)
+  const expected = BROKEN[name]
+  expect(text).toMatch(expected ?? /^Check [\w-]+: \d held; \d+ runs?\.$/m)
+  expect(code).toBe(expected ? 1 : 0)
 })

@@ -71,7 +71,7 @@ function withoutRepeats(result: ApplicationResult, checks: readonly CheckResult[
 }
 
 export async function runCheckCommand(options: RunOptions): Promise<Report> {
-  const { config, seed, timeout, nodeCount, isStatic, runs, page } = options
+  const { config, seed, timeout, nodeCount, isStatic } = options
   const progress = startProgress()
   const onProgress = (text: string): void => progress.note(() => text)
   const sources = loadSources(diskFiles, { ...options, config: withoutExisting(config, options.paths) })
@@ -85,9 +85,7 @@ export async function runCheckCommand(options: RunOptions): Promise<Report> {
     scenarios: isStatic ? [] : (options.scenarios ?? config.scenarios),
   })
   progress.end()
-  const checks = isStatic
-    ? []
-    : await runChecks(sources.checkFiles, { seed, runs, page, lints: options.lints, environment })
+  const checks = isStatic ? [] : await runChecks(sources.checkFiles, { ...options, environment })
   const assumptions = [...results, ...checks].flatMap((one) => ('assumptions' in one ? one.assumptions : []))
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
   return {

@@ -36,11 +36,11 @@ function letHappen(world: World, trouble: Trouble, index: number): World {
     const line = { type: 'line/entered', terminal, line: trouble.typed } as const
     return { ...withPerson(world, terminal), agenda: schedule(world.agenda, at, line) }
   }
-  const mishap = { fault: trouble.fault, on: trouble.hits, lasts: seconds(trouble.lasts) }
-  const begun = injectionFacts(world, mishap).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
+  const fault = { fault: trouble.fault, target: trouble.hits, duration: seconds(trouble.lasts) }
+  const begun = injectionFacts(world, fault).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
   return {
     ...world,
-    agenda: recoveryFacts(mishap).reduce((agenda, fact) => schedule(agenda, at + mishap.lasts, fact), begun),
+    agenda: recoveryFacts(fault).reduce((agenda, fact) => schedule(agenda, at + fault.duration, fact), begun),
   }
 }
 

@@ -104,9 +104,9 @@ export interface Visitors {
 const FAULTS = [
   'NodeCrash',
   'KubeletCrash',
-  'LinkCut',
+  'NetworkPartition',
   'ControllerCrash',
-  'LateNews',
+  'WatchDelay',
 ] as const satisfies readonly FaultKind[]
 
 /** What somebody else types, or what happens to a machine or a part of the cluster: so many seconds from the beginning, or up to a minute later. */

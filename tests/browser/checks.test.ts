@@ -1,4 +1,4 @@
-/** The page of checks: what is tried there is found, and the run in which it was found can be seen. */
+/** The checker page: it finds a violation, and links to a replay of the run. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Site, startSite } from './site.ts'
 
@@ -15,13 +15,13 @@ test('a check that is broken leads to the run that broke it', async () => {
   await page.locator('.cm-content').waitFor()
   await page.locator('.checker .main').click()
   await page.locator('.see-it').waitFor()
-  expect(await page.locator('.results').textContent()).toContain('it does not hold for Deployment web')
+  expect(await page.locator('.results').textContent()).toContain('Deployment web is not rolled out')
   await page.goto((await page.locator('.see-it').getAttribute('href'))!)
   await page.locator('.map .unscheduled, .map .pod.waiting').first().waitFor()
   expect(complaints).toEqual([])
 })
 
-test('an example that is mended holds', async () => {
+test('a fixed example holds', async () => {
   const { page } = await site.open('/checks/', { theme: 'dark' })
   await page.locator('.cm-content').waitFor()
   await page.locator('.checker select').selectOption('rollout-with-room')

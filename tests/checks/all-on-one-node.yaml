@@ -1,4 +1,4 @@
-# Two replicas, both on one node: when it goes, all is gone.
+# Both replicas run on one node, so a crash of that node takes down all of them.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -6,12 +6,12 @@ metadata:
 spec:
   faults:
     kinds: [NodeCrash]
-    longest: 8m
-  lasts: 10m
+    maxDuration: 8m
+  duration: 10m
   runs: 40
   expect:
   - always: pods.labelled('app=db').ready().size() >= 1
-    because: one database must always answer
+    because: one database replica must always be ready
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -1,4 +1,4 @@
-# Whoever sets the image right must delete the broken Pod, too.
+# After reverting the image, the broken Pod must be deleted too.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -13,7 +13,7 @@ spec:
     run: kubectl delete pod db-2
   expect:
   - eventually: ready
-    because: the right image is wanted again
+    because: the bad image was reverted
 ---
 apiVersion: v1
 kind: Service

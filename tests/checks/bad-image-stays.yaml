@@ -1,4 +1,4 @@
-# A StatefulSet got an image that there is not. Setting it right does not help: it waits for the broken Pod before it goes on.
+# A StatefulSet is updated to an image that does not exist. Reverting does not help: the controller waits for the broken Pod.
 # https://github.com/kubernetes/kubernetes/issues/67250
 apiVersion: kubefold/v1
 kind: Check
@@ -12,7 +12,7 @@ spec:
     run: kubectl set image statefulset/db db=redis:7
   expect:
   - eventually: ready
-    because: the right image is wanted again
+    because: the bad image was reverted
 ---
 apiVersion: v1
 kind: Service

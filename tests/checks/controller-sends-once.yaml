@@ -1,10 +1,10 @@
-# What is made is named after what it is made for, so that making it again does no harm.
+# The Job is named after its letter, so creating it again is harmless.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
   name: controller-sends-once
 spec:
-  lasts: 20s
+  duration: 20s
   runs: 12
   steps:
   - run: kubectl create configmap letter && kubectl label configmap letter post=waiting
@@ -12,7 +12,7 @@ spec:
     kinds: [ContainerCrash]
   expect:
   - never: jobs.size() > 1
-    because: nobody gets a letter twice
+    because: no letter may be sent twice
   - eventually: jobs.size() == 1
     within: 30s
     because: everybody gets their letter

@@ -1,10 +1,10 @@
-# A small controller of one's own. When it ends between two of its steps, it begins again with the first.
+# A small controller makes two writes. If it crashes between them, it repeats the first.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
   name: controller-sends-twice
 spec:
-  lasts: 20s
+  duration: 20s
   runs: 12
   steps:
   - run: kubectl create configmap letter && kubectl label configmap letter post=waiting
@@ -12,7 +12,7 @@ spec:
     kinds: [ContainerCrash]
   expect:
   - never: jobs.size() > 1
-    because: nobody gets a letter twice
+    because: no letter may be sent twice
   - eventually: jobs.size() == 1
     within: 30s
     because: everybody gets their letter

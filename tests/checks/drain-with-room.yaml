@@ -1,4 +1,4 @@
-# With one Pod to spare a drain moves them one after another.
+# The budget allows one eviction, so the drain moves the Pods one at a time.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -7,10 +7,10 @@ spec:
   steps:
   - after: 5s
     run: kubectl drain node-1 node-2 --ignore-daemonsets --timeout=10m
-  lasts: 11m
+  duration: 11m
   expect:
   - eventually: pods.all(p, p.spec.nodeName == 'node-3')
-    because: the nodes are to be renewed tonight
+    because: the nodes are due for maintenance
     within: 1m
 ---
 apiVersion: policy/v1

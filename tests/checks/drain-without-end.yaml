@@ -1,4 +1,4 @@
-# A budget that allows no disruption: nobody can ever drain a node on which one of its Pods runs.
+# The PodDisruptionBudget allows no eviction, so a node that runs one of its Pods can never be drained.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -7,10 +7,11 @@ spec:
   steps:
   - after: 5s
     run: kubectl drain node-1 node-2 --ignore-daemonsets --timeout=10m
-  lasts: 11m
+    mayFail: true
+  duration: 11m
   expect:
   - eventually: pods.all(p, p.spec.nodeName == 'node-3')
-    because: the nodes are to be renewed tonight
+    because: the nodes are due for maintenance
     within: 1m
 ---
 apiVersion: policy/v1

@@ -1,4 +1,4 @@
-# Each version is counted for itself.
+# With matchLabelKeys, each revision is spread separately.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -11,7 +11,7 @@ spec:
     run: kubectl set image deployment/web web=nginx:1.29
   expect:
   - eventually: nodes.all(n, pods.filter(p, p.spec.nodeName == n.metadata.name).size() == 2)
-    because: each node is to carry its share
+    because: the load must be spread evenly
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -1,13 +1,13 @@
-# The next run waits until the last has ended.
+# A new Job does not start while the previous one is running.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
   name: jobs-in-turn
 spec:
-  lasts: 15m
+  duration: 15m
   expect:
   - always: jobs.filter(j, has(j.status.active)).size() <= 2
-    because: the database bears two of them
+    because: the database can serve two reports at a time
   - sometimes: jobs.size() >= 3
 ---
 apiVersion: batch/v1

@@ -1,13 +1,13 @@
-# Each run takes longer than the time until the next: they pile up until the cluster is full.
+# Each Job runs longer than the schedule's interval, so Jobs accumulate.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
   name: jobs-pile-up
 spec:
-  lasts: 15m
+  duration: 15m
   expect:
   - always: jobs.filter(j, has(j.status.active)).size() <= 2
-    because: the database bears two of them
+    because: the database can serve two reports at a time
   - sometimes: jobs.size() >= 3
 ---
 apiVersion: batch/v1

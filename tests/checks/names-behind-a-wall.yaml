@@ -1,4 +1,4 @@
-# Whoever forbids all that goes out forbids the question for a name, too.
+# A NetworkPolicy that restricts egress also blocks DNS queries.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -7,7 +7,7 @@ spec:
   addOns: [kube-network-policies]
   expect:
   - eventually: reaches('app=client', 'web:80')
-    because: the policy allows the client the web
+    because: the policy allows the client to reach web
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,4 @@
-# Port 53 stays open to whoever may ask for names.
+# The NetworkPolicy also allows DNS queries on port 53.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -7,7 +7,7 @@ spec:
   addOns: [kube-network-policies]
   expect:
   - eventually: reaches('app=client', 'web:80')
-    because: the policy allows the client the web
+    because: the policy allows the client to reach web
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

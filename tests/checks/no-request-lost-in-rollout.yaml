@@ -1,4 +1,4 @@
-# It serves on for ten seconds: by then no rule leads to it any more. And it is not asked before it listens.
+# A preStop hook keeps the Pod serving until its endpoint is removed, and a readinessProbe delays traffic until it listens.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -9,7 +9,7 @@ spec:
     run: kubectl set image deployment/web web=nginx:1.28
   expect:
   - always: answers('web:80')
-    because: nobody is to notice a new version
+    because: a rollout must not drop connections
 ---
 apiVersion: v1
 kind: Service

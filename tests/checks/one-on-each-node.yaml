@@ -1,4 +1,4 @@
-# Never two on one node: one is left whatever node goes.
+# Anti-affinity puts the replicas on different nodes, so one survives any node crash.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -6,12 +6,12 @@ metadata:
 spec:
   faults:
     kinds: [NodeCrash]
-    longest: 8m
-  lasts: 10m
+    maxDuration: 8m
+  duration: 10m
   runs: 40
   expect:
   - always: pods.labelled('app=db').ready().size() >= 1
-    because: one database must always answer
+    because: one database replica must always be ready
 ---
 apiVersion: apps/v1
 kind: Deployment

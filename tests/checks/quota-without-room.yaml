@@ -1,4 +1,4 @@
-# The quota is exactly what runs: a rollout that first makes one more Pod is refused it, and waits for ever.
+# The ResourceQuota has no room for the surge Pod, so the rollout never starts.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -10,7 +10,7 @@ spec:
   expect:
   - eventually: pods.all(p, p.spec.containers.all(c, c.image == 'nginx:1.28'))
   - never: resourcequotas.exists(q, int(q.status.used.pods) > int(q.status.hard.pods))
-    because: that is what a quota is for
+    because: usage must stay within the quota
 ---
 apiVersion: v1
 kind: ResourceQuota

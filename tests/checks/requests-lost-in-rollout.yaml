@@ -1,4 +1,4 @@
-# A Pod that is told to end stops at once, but for a moment the rules of the nodes still lead to it.
+# A terminating Pod stops at once, while kube-proxy still sends connections to it.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -9,7 +9,7 @@ spec:
     run: kubectl set image deployment/web web=nginx:1.28
   expect:
   - always: answers('web:80')
-    because: nobody is to notice a new version
+    because: a rollout must not drop connections
 ---
 apiVersion: v1
 kind: Service

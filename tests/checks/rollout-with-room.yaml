@@ -1,4 +1,4 @@
-# One may be missing while a new version comes: its node has room.
+# With maxUnavailable: 1, an old Pod frees its node for a new one.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -8,8 +8,8 @@ spec:
   - after: 5s
     run: kubectl set image deployment/web web=nginx:1.28
   expect:
-  - eventually: deployments.all(d, d.status.updatedReplicas == d.spec.replicas && d.status.replicas == d.spec.replicas)
-    because: a new version is to be rolled out at any time
+  - eventually: rolledOut('deployment/web')
+    because: a rollout must be able to finish
 ---
 apiVersion: apps/v1
 kind: Deployment

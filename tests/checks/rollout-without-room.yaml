@@ -1,4 +1,4 @@
-# As many replicas as nodes, never two on one node, and none to be missed: the first new Pod finds no place, for ever.
+# Required anti-affinity, one replica per node and maxUnavailable: 0. The first new Pod cannot be scheduled.
 apiVersion: kubefold/v1
 kind: Check
 metadata:
@@ -8,8 +8,8 @@ spec:
   - after: 5s
     run: kubectl set image deployment/web web=nginx:1.28
   expect:
-  - eventually: deployments.all(d, d.status.updatedReplicas == d.spec.replicas && d.status.replicas == d.spec.replicas)
-    because: a new version is to be rolled out at any time
+  - eventually: rolledOut('deployment/web')
+    because: a rollout must be able to finish
 ---
 apiVersion: apps/v1
 kind: Deployment

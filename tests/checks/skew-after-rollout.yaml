@@ -1,4 +1,4 @@
-# Spread over nodes, old and new Pods are counted together: when the old ones are gone, the new ones stand unevenly.
+# A topology spread constraint counts old and new Pods together, so the new Pods end up skewed.
 # https://github.com/kubernetes/kubernetes/issues/98215
 apiVersion: kubefold/v1
 kind: Check
@@ -12,7 +12,7 @@ spec:
     run: kubectl set image deployment/web web=nginx:1.29
   expect:
   - eventually: nodes.all(n, pods.filter(p, p.spec.nodeName == n.metadata.name).size() == 2)
-    because: each node is to carry its share
+    because: the load must be spread evenly
 ---
 apiVersion: apps/v1
 kind: Deployment

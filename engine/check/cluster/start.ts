@@ -6,6 +6,7 @@ import { settle } from '../../cluster/run.ts'
 import { HOME, isAtPrompt } from '../../cluster/terminal.ts'
 import { terminalOf } from '../../cluster/world.ts'
 import type { MachineSpecification } from '../../machine/slice.ts'
+import { absolutePath } from '../../shell/command.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import { minutes, seconds } from '../../std/time.ts'
 
@@ -39,8 +40,12 @@ export function runCommand(history: History, line: string): History {
 export const installAddOn = (history: History, name: string): History =>
   runCommand(history, `kubectl apply -f ${placeOfAddOn(name)}`)
 
-export const saveFiles = (history: History, files: Readonly<Record<string, string>>): History =>
-  Object.entries(files).reduce(
-    (before, [name, text]) => doNow(before, { type: 'file/saved', terminal: 'main', path: `${HOME}/${name}`, text }),
-    history,
+export function saveFiles(history: History, files: Readonly<Record<string, string>>): History {
+  const folders = new Set(Object.keys(files).flatMap((name) => /^(.+)\//.exec(name)?.[1] ?? []))
+  const quoted = [...folders].map((folder) => `'${folder.replaceAll("'", "'\\''")}'`)
+  return Object.entries(files).reduce(
+    (before, [name, text]) =>
+      doNow(before, { type: 'file/saved', terminal: 'main', path: absolutePath(HOME, name), text }),
+    folders.size > 0 ? runCommand(history, `mkdir -p ${quoted.join(' ')}`) : history,
   )
+}

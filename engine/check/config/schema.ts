@@ -22,6 +22,8 @@ const lintName = z.string().check((context) => {
 
 const isOn = z.union([z.enum(['on', 'off']).transform((word) => word === 'on'), z.boolean()])
 
+export const lintChoice = z.record(lintName, isOn)
+
 const scenarioName = z.enum(['all', ...SCENARIO_NAMES])
 
 const scenarios = z.union([scenarioName, z.array(scenarioName)]).transform((input) => {
@@ -77,13 +79,10 @@ export const configSchema = z
         description: 'How containers behave. The first rule that matches an image applies.',
         examples: [[{ match: 'ghcr.io/acme/web:*', startup: '20s' }]],
       }),
-    lints: z
-      .record(lintName, isOn)
-      .nullish()
-      .meta({
-        description: 'Turns lints on or off, by name, by group or with `all`.',
-        examples: [{ 'latest-tag': 'off' }],
-      }),
+    lints: lintChoice.nullish().meta({
+      description: 'Turns lints on or off, by name, by group or with `all`.',
+      examples: [{ 'latest-tag': 'off' }],
+    }),
     scenarios: scenarios
       .nullish()
       .meta({ description: 'The built-in scenarios to run.', examples: [['drain', 'rollout']] }),

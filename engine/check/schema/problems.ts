@@ -36,7 +36,10 @@ function problem(path: Path, cause: string, fix: string | undefined, field: Path
 
 /** `Did you mean "memory"?`, if one of `names` is close to what was typed. */
 export function didYouMean(typed: string, names: readonly string[]): string | undefined {
-  const distanceTo = (name: string): number => editDistance(typed.toLowerCase(), name.toLowerCase())
+  const letters = (text: string): string => [...text].sort().join('')
+  // Two swapped letters count as one edit.
+  const distanceTo = (name: string): number =>
+    editDistance(typed.toLowerCase(), name.toLowerCase()) - Number(name !== typed && letters(name) === letters(typed))
   const nearest = names.toSorted((a, b) => distanceTo(a) - distanceTo(b))[0]
   const isClose = nearest !== undefined && distanceTo(nearest) <= (typed.length > 3 ? 2 : 1)
   const isPrefix = (name: string): boolean => typed.length > 2 && (name.startsWith(typed) || typed.startsWith(name))

@@ -1,49 +1,75 @@
 import { expect, test } from 'vitest'
-import type { TreeMap } from '../../std/tree.ts'
-import { parseYaml } from '../../std/yaml.ts'
-import { readCheckFile } from './check-file.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import { durationOf, readCheckFile } from './check-file.ts'
 
-function problemsOf(spec: string): readonly string[] {
+function read(spec: string) {
   const text = `apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: a}\nspec: ${spec}`
-  const parsed = parseYaml(text)
-  if (!parsed.ok) throw new Error(parsed.problem.message)
-  const read = readCheckFile(parsed.value as TreeMap)
-  return 'length' in read ? read.map(({ path, says }) => `${path.join('.')}: ${says}`) : []
+  return readCheckFile(readManifests(text, 'check.yaml').manifests[0]!.object)
 }
 
-test('a check is read with what is usual where it says nothing', () => {
-  const parsed = parseYaml(
-    'apiVersion: kubefold/v1\nkind: Check\nmetadata: {name: a}\nspec: {expect: [{always: ready}]}',
-  )
-  expect(parsed.ok && readCheckFile(parsed.value as TreeMap)).toMatchObject({
-    name: 'a',
-    preset: 'three-nodes',
-    faults: undefined,
-    runs: 50,
-    lasts: 120_000,
-    expect: [{ is: 'always', says: 'always ready' }],
+const READY = 'expect: [{always: ready}]'
+
+test('fields that are left out get their defaults', () => {
+  const check = read(`{${READY}}`).check!
+  expect(check).toMatchObject({ name: 'a', preset: 'three-nodes', faults: undefined, runs: 50 })
+  expect(check.expect).toMatchObject([{ is: 'always', says: 'always ready', gate: 'deployed' }])
+  expect(durationOf(check)).toBe(120_000)
+})
+
+test.each(['on', "'on'", 'target'])('the target of a fault can be written as %s', (key) => {
+  const { check } = read(`{${READY}, steps: [{fault: NodeCrash, ${key}: node-1}]}`)
+  expect(check?.steps).toMatchObject([{ at: 10_000, fault: 'NodeCrash', target: 'node-1', duration: 30_000 }])
+})
+
+test('earlier names mean the same as the standard names', () => {
+  const { check, warnings } = read(`
+  lasts: 1m
+  steps: [{fault: LinkCut, on: node-1 node-2, lasts: 5s}]
+  faults: {kinds: [LateNews], most: 2, apart: 3s, longest: 4s}
+  expect: [{eventually: ready, lasting: 6s}]`)
+  expect(warnings).toEqual([])
+  expect(check).toMatchObject({
+    duration: 60_000,
+    steps: [{ fault: 'NetworkPartition', duration: 5000 }],
+    faults: { kinds: ['WatchDelay'], max: 2, minInterval: 3000, maxDuration: 4000 },
+    expect: [{ for: 6000 }],
   })
 })
 
+test('an error in an alias points at the alias', () => {
+  expect(read(`{${READY}, lasts: soon}`).errors).toMatchObject([{ path: ['spec', 'lasts'] }])
+})
+
 test.each([
-  ['{}', 'spec: nothing is expected, so nothing would be checked: expect is empty'],
-  ['{expects: [], expect: [{always: ready}]}', 'spec.expects: there is no field "expects" here; there are'],
-  ['{expect: [{always: ready, never: ready}]}', 'spec.expect.0: an expectation has exactly one of always, never'],
-  ['{expect: [{always: 3}]}', 'spec.expect.0.always: this is an expression in CEL, in quotes'],
-  ['{expect: [{always: pods.size()}]}', 'spec.expect.0.always: a condition is true or false, and this is int'],
-  [
-    '{expect: [{always: "pods.all(p, p.fase == 1)"}]}',
-    "spec.expect.0.always: ERROR: <input>:1:14: undefined field 'fase'",
-  ],
-  ['{expect: [{eventually: ready, within: soon}]}', 'spec.expect.0.within: this is a time, like 90s or 5m'],
-  ['{expect: [{when: ready}]}', 'spec.expect.0.then: this is an expression in CEL'],
-  ['{expect: [{always: ready}], faults: {kinds: [Fire]}}', 'spec.faults.kinds.0: this is one of NodeCrash, NodeDrain'],
-  ['{expect: [{always: ready}], steps: [{after: 1s}]}', 'spec.steps.0: a step has run: a command line, or fault:'],
-  ['{expect: [{always: ready}], cluster: mine}', 'spec.cluster: this is one of one-node'],
-  ['{expect: [{always: ready}], runs: 0}', 'spec.runs: this is a whole number from 1 to'],
-  ['{expect: [{always: ready}], lints: {tidy: on}}', 'spec.lints.tidy: there is no lint "tidy"'],
-  ['{expect: [{always: ready}], lints: {latest-tag: 3}}', 'spec.lints.latest-tag: this is on or off'],
-  ['[]', 'spec: this is a map with cluster'],
-])('%s is refused with its place', (spec, problem) => {
-  expect(problemsOf(spec).join('\n')).toContain(problem)
+  ['{}', 'spec: missing required field "expect"'],
+  ['[]', 'spec: must be a mapping'],
+  [`{expects: [], ${READY}}`, 'unknown field "expects" Did you mean "expect"?'],
+  ['{expect: [{always: ready, never: ready}]}', 'spec.expect[0]: must have exactly one of always, never'],
+  ['{expect: [{always: 3}]}', 'spec.expect[0].always: must be a string'],
+  ['{expect: [{always: pods.size()}]}', 'must be true or false, but has the type int'],
+  ['{expect: [{always: "pods.all(p, p.fase == 1)"}]}', "undefined field 'fase' at column 14"],
+  ['{expect: [{always: redy}]}', 'Did you mean "ready"?'],
+  ['{expect: [{eventually: ready, within: soon}]}', 'spec.expect[0].within: "soon" is not a duration'],
+  ['{expect: [{when: ready}]}', 'spec.expect[0].then: is required with "when"'],
+  ['{steps: [{name: upgrade, run: ls}], expect: [{always: ready, after: upgarde}]}', 'Did you mean "upgrade"?'],
+  [`{${READY}, steps: [{name: a, run: ls}, {name: a, run: ls}]}`, 'the name "a" is already in use'],
+  [`{${READY}, steps: [{run: "echo 'a"}]}`, 'spec.steps[0].run: invalid shell syntax'],
+  [`{${READY}, steps: [{after: 1s}]}`, 'spec.steps[0]: the step has no action'],
+  [`{${READY}, steps: [{fault: NodeCrash}]}`, 'missing required field "target"'],
+  [`{${READY}, faults: {kinds: [NodeCrahs]}}`, 'Did you mean "NodeCrash"?'],
+  [`{${READY}, addOns: [metric-server]}`, 'Did you mean "metrics-server"?'],
+  [`{${READY}, cluster: mine}`, 'one-node, two-nodes'],
+  [`{${READY}, runs: 0}`, 'spec.runs: must be at least 1'],
+  [`{${READY}, lints: {tidy: on}}`, 'spec.lints.tidy: there is no lint'],
+])('%s is an error', (spec, expected) => {
+  const { check, errors } = read(spec)
+  expect(errors.map(({ message, fix }) => `${message} ${fix}`).join('\n')).toContain(expected)
+  expect(check).toBeUndefined()
+})
+
+test.each([
+  ['{expect: [{always: ready, within: 1m}]}', 'spec.expect[0].within: has no effect with "always"'],
+  [`{${READY}, steps: [{run: ls, fault: NodeCrash}]}`, 'spec.steps[0].fault: has no effect with "run"'],
+])('%s is accepted with a warning', (spec, message) => {
+  expect(read(spec)).toMatchObject({ check: { name: 'a' }, errors: [], warnings: [{ message }] })
 })

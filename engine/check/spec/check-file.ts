@@ -1,239 +1,242 @@
-/**
- * A check as people write it: which manifests, what is done and what may go wrong, and what must be true all the while. It is read strictly:
- * whatever is not understood is a problem with a place.
- */
-import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/named.ts'
+/** Reads `kind: Check`: validates it, fills in the defaults and compiles its conditions. */
+import { DEFAULT_PRESET } from '../../cluster/presets/named.ts'
+import { parseScript } from '../../shell/parse.ts'
 import { parseDuration } from '../../std/duration.ts'
-import { type Millis, minutes, seconds } from '../../std/time.ts'
-import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
-import { type Choice, choiceProblem } from '../lints/lints.ts'
-import { type Condition, readCondition } from './expression.ts'
-import { FAULT_KINDS, type Fault, type FaultKind, isFaultKind } from './faults.ts'
+import type { Millis } from '../../std/time.ts'
+import type { TreeMap } from '../../std/tree.ts'
+import type { Choice } from '../lints/lints.ts'
+import { didYouMean, type FieldProblem, validate } from '../schema/problems.ts'
+import { pathAsWritten, withStandardNames } from './aliases.ts'
+import { type Condition, compileCondition } from './expression.ts'
+import { FAULT_KINDS, type Fault, type FaultKind, hasDuration } from './faults.ts'
+import { checkSchema, DEFAULTS, type ExpectationFields, type SpecFields, type StepFields } from './schema.ts'
 
-export const CHECK_VERSION = 'kubefold/v1'
+export { MAX_RUNS } from './schema.ts'
 
 export const isCheck = ({ apiVersion, kind }: TreeMap): boolean =>
   kind === 'Check' && String(apiVersion).startsWith('kubefold')
 
-/** Something that is done so long after what was done before it; the first, after everything was ready. */
-export type Step = { readonly after: Millis } & ({ readonly run: string } | Fault)
+type Path = readonly string[]
 
-export interface FaultWish {
-  readonly kinds: readonly FaultKind[]
-  /** How many in one run. */
-  readonly most: number
-  /** How long at least between the end of one and the beginning of the next. */
-  readonly apart: Millis
-  /** How long the longest lasts. */
-  readonly longest: Millis
+export type Action = { readonly run: string } | Fault | { readonly image: string; readonly startup: Millis }
+
+export type Step = Action & {
+  /** Time since the start of the run. */
+  readonly at: Millis
+  readonly name?: string
+  readonly mayFail?: boolean
+  /** Undefined if the search added the step. */
+  readonly path?: Path
 }
 
-interface Sentence {
-  /** The expression or expressions, as they were written. */
+export interface FaultBudget {
+  readonly kinds: readonly FaultKind[]
+  /** False if the Check leaves the kinds open. */
+  readonly areKindsListed: boolean
+  readonly max: number
+  readonly minInterval: Millis
+  readonly maxDuration: Millis
+}
+
+/** The points of a run at which an expectation can start to apply, besides the ends of named steps. */
+export const GATES = { deployed: 'deployed', lastFault: 'lastFault', end: '' } as const
+
+type Property =
+  | { readonly is: 'always' | 'never' | 'sometimes'; readonly condition: Condition }
+  | { readonly is: 'eventually'; readonly condition: Condition; readonly within: Millis; readonly for: Millis }
+  | { readonly is: 'when'; readonly condition: Condition; readonly consequence: Condition; readonly within: Millis }
+  | { readonly is: 'converges'; readonly within: Millis; readonly for: Millis }
+
+export type Expectation = Property & {
+  readonly name?: string
+  /** The expectation as it was written. */
   readonly says: string
   readonly because?: string
-  /** Where it stands in the file. */
-  readonly path: readonly string[]
+  /** One of `GATES`, or the name of a step. */
+  readonly gate: string
+  readonly path: Path
 }
-
-export type Expectation = Sentence &
-  (
-    | { readonly is: 'always' | 'never' | 'sometimes'; readonly condition: Condition }
-    /** After everything that was done and went wrong; and then it holds for so long. */
-    | { readonly is: 'eventually'; readonly condition: Condition; readonly within: Millis; readonly lasting: Millis }
-    | { readonly is: 'when'; readonly condition: Condition; readonly then: Condition; readonly within: Millis }
-  )
 
 export interface CheckFile {
   readonly name: string
   readonly preset: string
   readonly addOns: readonly string[]
-  /** Paths beside the file; without any, the other documents of the same file are meant. */
+  /** If empty, the manifests are the other documents of the file. */
   readonly manifests: readonly string[]
+  /** In the order of their times. */
   readonly steps: readonly Step[]
-  readonly faults: FaultWish | undefined
+  readonly faults: FaultBudget | undefined
   readonly expect: readonly Expectation[]
-  /** Lints and groups of them that are switched on or off for its manifests. */
   readonly lints: Choice
   readonly runs: number
-  /** How long things may go wrong, from when everything was ready. */
-  readonly lasts: Millis
+  readonly duration: Millis | undefined
 }
 
-export interface FileProblem {
-  readonly path: readonly string[]
-  readonly says: string
+export interface ReadCheck {
+  /** Undefined if there are errors. */
+  readonly check: CheckFile | undefined
+  readonly errors: readonly FieldProblem[]
+  /** Fields that have no effect where they are. */
+  readonly warnings: readonly FieldProblem[]
 }
 
-// ---- fields ----
+const millis = (text: string): Millis => parseDuration(text) as Millis
 
-/** Notes what is wrong and goes on with something harmless, so that all problems are told at once. */
+export const durationOf = ({ duration, steps }: CheckFile): Millis =>
+  duration ?? (steps.at(-1)?.at ?? 0) + millis(DEFAULTS.afterSteps)
+
+export function conditionsOf(expectation: Expectation): readonly Condition[] {
+  if (expectation.is === 'converges') return []
+  return expectation.is === 'when' ? [expectation.condition, expectation.consequence] : [expectation.condition]
+}
+
+/** Collects problems, so that all of them are reported at once. */
 interface Reader {
-  readonly problems: FileProblem[]
+  readonly errors: FieldProblem[]
+  readonly warnings: FieldProblem[]
 }
 
-type Path = readonly string[]
+const problemAt = (path: Path, cause: string, fix: string): FieldProblem => ({
+  path,
+  message: `${path.join('.').replace(/\.(\d+)/g, '[$1]')}: ${cause}`,
+  fix,
+})
 
-function wrong<T>({ problems }: Reader, path: Path, says: string, instead: T): T {
-  problems.push({ path, says })
-  return instead
+function fail(reader: Reader, path: Path, cause: string, fix: string): undefined {
+  reader.errors.push(problemAt(path, cause, fix))
 }
 
-const listed = (names: readonly string[]): string => names.join(', ')
-
-function mapAt(reader: Reader, value: Tree | undefined, path: Path, fields: readonly string[]): TreeMap {
-  if (value === undefined) return {}
-  if (!isMap(value)) return wrong(reader, path, `this is a map with ${listed(fields)}`, {})
-  for (const name of Object.keys(value))
-    if (!fields.includes(name))
-      wrong(reader, [...path, name], `there is no field "${name}" here; there are ${listed(fields)}`, undefined)
-  return value
+function warnUnused(reader: Reader, fields: object, path: Path, form: string, used: readonly string[]): void {
+  for (const name of Object.keys(fields).filter((name) => !used.includes(name)))
+    reader.warnings.push(problemAt([...path, name], `has no effect with "${form}"`, 'Remove it.'))
 }
 
-function listAt<T>(
-  reader: Reader,
-  value: Tree | undefined,
-  path: Path,
-  read: (item: Tree, path: Path) => T,
-): readonly T[] {
-  if (value === undefined) return []
-  if (!isList(value)) return wrong(reader, path, 'this is a list', [])
-  return value.map((item, index) => read(item, [...path, String(index)]))
+function readCommand(reader: Reader, run: string, path: Path): Action | undefined {
+  const parsed = parseScript(run)
+  if ('script' in parsed) return { run }
+  const cause = 'error' in parsed ? parsed.error : 'a quote, loop or here-document is not closed'
+  return fail(reader, [...path, 'run'], `invalid shell syntax: ${cause}`, 'Correct the script.')
 }
 
-const textAt =
-  (reader: Reader) =>
-  (value: Tree | undefined, path: Path): string =>
-    typeof value === 'string' && value.trim() !== '' ? value : wrong(reader, path, 'this is a text', '')
-
-function timeAt(reader: Reader, value: Tree | undefined, path: Path, usual: Millis): Millis {
-  if (value === undefined) return usual
-  const time = value === 0 ? 0 : parseDuration(String(value))
-  return typeof time === 'number' && time >= 0 ? time : wrong(reader, path, 'this is a time, like 90s or 5m', usual)
-}
-
-function countAt(reader: Reader, value: Tree | undefined, path: Path, usual: number, most: number): number {
-  if (value === undefined) return usual
-  if (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= most) return value
-  return wrong(reader, path, `this is a whole number from 1 to ${most}`, usual)
-}
-
-const faultAt =
-  (reader: Reader) =>
-  (value: Tree | undefined, path: Path): FaultKind =>
-    isFaultKind(value) ? value : wrong(reader, path, `this is one of ${listed(FAULT_KINDS)}`, FAULT_KINDS[0]!)
-
-function conditionAt(reader: Reader, value: Tree | undefined, path: Path): Condition {
-  const read = typeof value === 'string' ? readCondition(value) : 'this is an expression in CEL, in quotes'
-  return typeof read === 'string' ? wrong(reader, path, read, NEVER) : read
-}
-
-/** Stands for one that could not be read: nobody will ask it. */
-const NEVER: Condition = { text: 'false', holds: () => false, mistake: () => undefined, whyNot: () => '' }
-
-// ---- parts ----
-
-function stepAt(reader: Reader, value: Tree, path: Path): Step {
-  const fields = mapAt(reader, value, path, ['after', 'run', 'fault', 'on', 'lasts'])
-  const after = timeAt(reader, fields.after, [...path, 'after'], seconds(10))
-  if (fields.run !== undefined) return { after, run: textAt(reader)(fields.run, [...path, 'run']) }
-  if (fields.fault === undefined)
-    return wrong(reader, path, 'a step has run: a command line, or fault:', { after, run: '' })
-  return {
-    after,
-    fault: faultAt(reader)(fields.fault, [...path, 'fault']),
-    on: textAt(reader)(fields.on, [...path, 'on']),
-    lasts: timeAt(reader, fields.lasts, [...path, 'lasts'], seconds(30)),
+function readAction(reader: Reader, fields: StepFields, path: Path): Action | undefined {
+  const { run, fault, target, duration = millis(DEFAULTS.faultDuration), image, startup } = fields
+  const uses = (form: string, ...used: readonly string[]) =>
+    warnUnused(reader, fields, path, form, ['name', 'after', ...used])
+  if (run !== undefined) {
+    uses('run', 'run', 'mayFail')
+    return readCommand(reader, run, path)
   }
-}
-
-const MOST_FAULTS = 10
-
-function faultsAt(reader: Reader, value: Tree | undefined, path: Path): FaultWish | undefined {
-  if (value === undefined) return undefined
-  const { kinds, most, apart, longest } = mapAt(reader, value, path, ['kinds', 'most', 'apart', 'longest'])
-  const named = listAt(reader, kinds, [...path, 'kinds'], faultAt(reader))
-  return {
-    kinds: named.length > 0 ? named : FAULT_KINDS,
-    most: countAt(reader, most, [...path, 'most'], 1, MOST_FAULTS),
-    apart: timeAt(reader, apart, [...path, 'apart'], minutes(1)),
-    longest: timeAt(reader, longest, [...path, 'longest'], minutes(2)),
+  if (fault !== undefined) {
+    uses(fault, 'fault', 'target', 'mayFail', ...(hasDuration(fault) ? ['duration'] : []))
+    if (target !== undefined) return { fault, target, duration: hasDuration(fault) ? duration : 0 }
+    return fail(reader, path, 'missing required field "target"', 'Name a target, or list the kind under "faults".')
   }
+  if (image === undefined) return fail(reader, path, 'the step has no action', 'Add "run", "fault" or "image".')
+  uses('image', 'image', 'startup')
+  if (startup !== undefined) return { image, startup }
+  return fail(reader, path, 'missing required field "startup"', 'For example, write `startup: 20s`.')
 }
 
-const SENTENCES = ['always', 'never', 'sometimes', 'eventually', 'when'] as const
+const GATE_NAMES = [GATES.deployed, 'start', GATES.lastFault]
 
-const OF_SENTENCES = ['because', 'then', 'within', 'lasting']
+function readSteps(reader: Reader, all: readonly StepFields[]): readonly Step[] {
+  let at = 0
+  return all.flatMap((fields, index) => {
+    const { name, after = millis(DEFAULTS.stepDelay), mayFail } = fields
+    const path = ['spec', 'steps', String(index)]
+    at += after
+    if (name !== undefined && [...GATE_NAMES, ...all.slice(0, index).map((step) => step.name)].includes(name))
+      fail(reader, [...path, 'name'], `the name "${name}" is already in use`, 'Choose another name.')
+    const action = readAction(reader, fields, path)
+    return action ? [{ ...action, at, path, ...(name && { name }), ...(mayFail && { mayFail }) }] : []
+  })
+}
 
-function expectationAt(reader: Reader, value: Tree, path: Path): Expectation {
-  const fields = mapAt(reader, value, path, [...SENTENCES, ...OF_SENTENCES])
-  const is = SENTENCES.filter((name) => name in fields)
-  const [first = 'always'] = is
-  if (is.length !== 1) wrong(reader, path, `an expectation has exactly one of ${listed(SENTENCES)}`, undefined)
-  const condition = conditionAt(reader, fields[first], [...path, first])
-  const because = fields.because === undefined ? {} : { because: textAt(reader)(fields.because, [...path, 'because']) }
-  const sentence = { condition, path: [...path, first], ...because }
-  const within = timeAt(reader, fields.within, [...path, 'within'], minutes(5))
-  if (first === 'when') {
-    const then = conditionAt(reader, fields.then, [...path, 'then'])
-    return { is: first, ...sentence, then, within, says: `when ${condition.text}, then ${then.text}` }
+function readCondition(reader: Reader, text: string | undefined, path: Path): Condition | undefined {
+  if (text === undefined) return fail(reader, path, 'is required with "when"', 'Add the condition that must follow.')
+  const compiled = compileCondition(text)
+  return 'evaluate' in compiled ? compiled : fail(reader, path, compiled.message, compiled.fix!)
+}
+
+/** The forms of an expectation, and the further fields that each one uses. */
+const FORMS = {
+  always: [],
+  never: [],
+  sometimes: [],
+  eventually: ['within', 'for'],
+  stable: ['within', 'for'],
+  when: ['then', 'within'],
+  converges: ['within', 'for'],
+} as const
+
+type Form = keyof typeof FORMS
+
+function readProperty(reader: Reader, fields: ExpectationFields, form: Form, path: Path): Property | undefined {
+  const within = fields.within ?? millis(DEFAULTS.within)
+  if (form === 'converges') return { is: form, within, for: fields.for ?? millis(DEFAULTS.convergesFor) }
+  const condition = readCondition(reader, fields[form], [...path, form])
+  if (form === 'when') {
+    const consequence = readCondition(reader, fields.then, [...path, 'then'])
+    return condition && consequence && { is: form, condition, consequence, within }
   }
-  const says = `${first} ${condition.text}`
-  if (first !== 'eventually') return { is: first, ...sentence, says }
-  return { is: first, ...sentence, says, within, lasting: timeAt(reader, fields.lasting, [...path, 'lasting'], 0) }
+  if (form !== 'eventually' && form !== 'stable') return condition && { is: form, condition }
+  const holdsFor = fields.for ?? (form === 'stable' ? millis(DEFAULTS.stableFor) : 0)
+  return condition && { is: 'eventually', condition, within, for: holdsFor }
 }
 
-function lintsAt(reader: Reader, value: Tree | undefined, path: Path): Choice {
-  if (value === undefined) return {}
-  if (!isMap(value)) return wrong(reader, path, 'this is a map with names of lints, each on or off', {})
-  return Object.fromEntries(
-    Object.entries(value).map(([name, said]) => {
-      const problem = choiceProblem(name) ?? (typeof said === 'boolean' ? undefined : 'this is on or off')
-      return [name, problem ? wrong(reader, [...path, name], problem, false) : said === true]
-    }),
-  )
+function readGate(reader: Reader, after: string, path: Path, spec: SpecFields): string {
+  const names = [...GATE_NAMES, ...(spec.steps ?? []).flatMap(({ name }) => name ?? [])]
+  const fix = didYouMean(after, names) ?? 'Use "deployed", "lastFault" or the name of a step.'
+  if (!names.includes(after)) fail(reader, [...path, 'after'], `there is no step named "${after}"`, fix)
+  return after === 'start' ? GATES.deployed : after
 }
 
-function presetAt(reader: Reader, value: Tree | undefined, path: Path): string {
-  if (value === undefined) return DEFAULT_PRESET
-  if (typeof value === 'string' && Object.hasOwn(PRESETS, value)) return value
-  return wrong(reader, path, `this is one of ${listed(Object.keys(PRESETS))}`, DEFAULT_PRESET)
+function textOf(fields: ExpectationFields, form: Form): string {
+  if (form === 'converges') return form
+  return form === 'when' ? `when ${fields.when}, then ${fields.then}` : `${form} ${fields[form]}`
 }
 
-const FIELDS = ['cluster', 'addOns', 'manifests', 'steps', 'faults', 'expect', 'lints', 'runs', 'lasts']
-
-export const MAX_RUNS = 100_000
-
-/** Time for what the last step sets going. */
-const AFTERWARDS: Millis = minutes(2)
-
-function specAt(reader: Reader, value: Tree | undefined): Omit<CheckFile, 'name'> {
-  const at = (...path: readonly string[]): Path => ['spec', ...path]
-  const fields = mapAt(reader, value, at(), FIELDS)
-  const steps = listAt(reader, fields.steps, at('steps'), (item, path) => stepAt(reader, item, path))
-  const expect = listAt(reader, fields.expect, at('expect'), (item, path) => expectationAt(reader, item, path))
-  if (expect.length === 0)
-    wrong(reader, at(), 'nothing is expected, so nothing would be checked: expect is empty', undefined)
-  const stepsTake = steps.reduce((sum, { after }) => sum + after, 0)
-  return {
-    preset: presetAt(reader, fields.cluster, at('cluster')),
-    addOns: listAt(reader, fields.addOns, at('addOns'), textAt(reader)),
-    manifests: listAt(reader, fields.manifests, at('manifests'), textAt(reader)),
-    steps,
-    faults: faultsAt(reader, fields.faults, at('faults')),
-    expect,
-    lints: lintsAt(reader, fields.lints, at('lints')),
-    runs: countAt(reader, fields.runs, at('runs'), 50, MAX_RUNS),
-    lasts: timeAt(reader, fields.lasts, at('lasts'), stepsTake + AFTERWARDS),
-  }
+function readExpectation(reader: Reader, spec: SpecFields, index: number): Expectation | undefined {
+  const [fields, path] = [spec.expect[index]!, ['spec', 'expect', String(index)]]
+  const forms = Object.keys(FORMS) as readonly Form[]
+  const [form, second] = forms.filter((name) => name in fields)
+  if (!form || second)
+    return fail(reader, path, `must have exactly one of ${forms.join(', ')}`, 'Write one list item for each.')
+  warnUnused(reader, fields, path, form, ['name', 'because', 'after', form, ...FORMS[form]])
+  const { name, because, after } = fields
+  const property = readProperty(reader, fields, form, path)
+  const defaultGate = property && 'for' in property ? GATES.end : GATES.deployed
+  const gate = after === undefined ? defaultGate : readGate(reader, after, path, spec)
+  const description = { says: textOf(fields, form), ...(name && { name }), ...(because && { because }) }
+  return property && { ...property, ...description, gate, path: [...path, form] }
 }
 
-/** Reads `kind: Check`, or says all that is wrong with it. */
-export function readCheckFile(tree: TreeMap): CheckFile | readonly FileProblem[] {
-  const reader: Reader = { problems: [] }
-  const { apiVersion, metadata, spec } = mapAt(reader, tree, [], ['apiVersion', 'kind', 'metadata', 'spec'])
-  if (apiVersion !== CHECK_VERSION) wrong(reader, ['apiVersion'], `checks are written for ${CHECK_VERSION}`, undefined)
-  const name = textAt(reader)(mapAt(reader, metadata, ['metadata'], ['name']).name, ['metadata', 'name'])
-  const read = { name, ...specAt(reader, spec) }
-  return reader.problems.length > 0 ? reader.problems : read
+const readBudget = ({ kinds = [], ...limits }: NonNullable<SpecFields['faults']>): FaultBudget => ({
+  kinds: kinds.length > 0 ? [...new Set(kinds)] : FAULT_KINDS,
+  areKindsListed: kinds.length > 0,
+  max: limits.max ?? DEFAULTS.maxFaults,
+  minInterval: limits.minInterval ?? millis(DEFAULTS.minInterval),
+  maxDuration: limits.maxDuration ?? millis(DEFAULTS.maxDuration),
+})
+
+const readSpec = (reader: Reader, name: string, spec: SpecFields): CheckFile => ({
+  name,
+  preset: spec.cluster ?? DEFAULT_PRESET,
+  addOns: spec.addOns ?? [],
+  manifests: spec.manifests ?? [],
+  steps: readSteps(reader, spec.steps ?? []),
+  faults: spec.faults && readBudget(spec.faults),
+  expect: spec.expect.flatMap((_fields, index) => readExpectation(reader, spec, index) ?? []),
+  lints: spec.lints ?? {},
+  runs: spec.runs ?? DEFAULTS.runs,
+  duration: spec.duration,
+})
+
+export function readCheckFile(tree: TreeMap): ReadCheck {
+  const result = validate(checkSchema, withStandardNames(tree))
+  const reader: Reader = { errors: 'problems' in result ? [...result.problems] : [], warnings: [] }
+  const check = 'value' in result ? readSpec(reader, result.value.metadata.name, result.value.spec) : undefined
+  const locate = (problem: FieldProblem): FieldProblem => ({ ...problem, path: pathAsWritten(tree, problem.path) })
+  const [errors, warnings] = [reader.errors.map(locate), reader.warnings.map(locate)]
+  return { check: errors.length === 0 ? check : undefined, errors, warnings }
 }

@@ -1,9 +1,9 @@
 /**
- * `kubefold check` at a terminal of the simulation: the same as outside, in clusters of its own, which leave the one behind the terminal as it is.
- * And how an exercise asks whether a check that somebody wrote there is any good.
+ * `kubefold check` at a terminal of the simulation. It starts clusters of its own, and leaves the one behind the terminal unchanged.
  *
- * Left out: reports as files, and choosing lints; both are there outside.
+ * Left out: report files, the choice of lints, and kubefold.yaml.
  */
+import { strToU8 } from 'fflate'
 import { type Flags, type FlagValues, parseFlags } from '../../kubectl/flags.ts'
 import {
   absolutePath,
@@ -14,10 +14,14 @@ import {
   isFileFailure,
 } from '../../shell/command.ts'
 import { checkManifests } from '../check-manifests.ts'
+import type { Assumption } from '../manifests/assumption.ts'
 import { type Finding, findingText } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
-import { isCheck } from './check-file.ts'
-import { type How, runChecksWith, tableText } from './each.ts'
+import { type FileTree, isFolder, sortedNames } from '../sources/file-tree.ts'
+import { textOf } from '../sources/text.ts'
+import { type CheckFile, isCheck, MAX_RUNS } from './check-file.ts'
+import { type EachOptions, runChecksWith, tableText } from './each.ts'
+import { inputSource, stepFiles } from './input-source.ts'
 import { inputsFor, type TextFile } from './inputs.ts'
 import { summarizeCheck } from './result.ts'
 import { runCheck } from './run-check.ts'
@@ -25,89 +29,124 @@ import { runCheck } from './run-check.ts'
 export { readCheckFile } from './check-file.ts'
 export { unmetFinding } from './grading.ts'
 
-type Place = Pick<CommandHost, 'files' | 'directory'>
+const EXIT = { passed: 0, failed: 1, usage: 2, inconclusive: 4 } as const
 
-const ENDING = /\.(?:ya?ml|json)$/
-
-/** What is told of a file that is not there; thrown inside this file only. */
-const missing = (path: string): { readonly noFile: string } => ({ noFile: path })
-
-/** A file, or all manifests in a folder and below it. */
-function filesAt(place: Place, path: string): readonly TextFile[] {
-  const absolute = absolutePath(place.directory, path)
-  const names = place.files.list(absolute)
-  if (!isFileFailure(names))
-    return [...names]
-      .sort()
-      .map((name) => `${path.replace(/\/$/, '')}/${name}`)
-      .flatMap((inside) =>
-        ENDING.test(inside) || !isFileFailure(place.files.list(absolutePath(place.directory, inside)))
-          ? filesAt(place, inside)
-          : [],
-      )
-  const text = place.files.read(absolute)
-  if (isFileFailure(text)) throw missing(path)
-  return [{ path, text }]
+/** Thrown and caught within this file. */
+interface UsageError {
+  readonly usage: string
 }
 
-function found(place: Place, path: string): readonly TextFile[] {
-  return place.files.stat(absolutePath(place.directory, path)) ? filesAt(place, path) : []
+function reject(usage: string): never {
+  throw { usage } satisfies UsageError
 }
 
-interface Told {
+function terminalFiles({ files, directory }: CommandHost): FileTree {
+  const realPath = (path: string) => absolutePath(directory, path)
+  const orReject = <Value>(path: string, result: Value | ReturnType<typeof files.read>): Value =>
+    isFileFailure(result) ? reject(`there is no file or folder "${path}"`) : (result as Value)
+  return {
+    stat: (path) => files.stat(realPath(path)) && { isFolder: !isFileFailure(files.list(realPath(path))), size: 0 },
+    list: (path) => orReject<readonly string[]>(path, files.list(realPath(path))),
+    read: (path) => strToU8(orReject<string>(path, files.read(realPath(path)))),
+    realPath,
+    normalize: (path) => path,
+    reject,
+  }
+}
+
+/** The file, or all manifests below the folder. */
+function filesAt(files: FileTree, path: string): readonly TextFile[] {
+  if (!isFolder(files, path)) return [{ path, text: textOf(files, path) }]
+  return sortedNames(files, path)
+    .map((name) => `${path.replace(/\/$/, '')}/${name}`)
+    .filter((inner) => /\.(ya?ml|json)$/.test(inner) || isFolder(files, inner))
+    .flatMap((inner) => filesAt(files, inner))
+}
+
+interface Section {
   readonly findings: readonly Finding[]
-  readonly says: string
+  readonly assumptions?: readonly Assumption[]
+  readonly summary: string
 }
 
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1)
-
-/** Checks with what stands beside them; a file without any is tried as it is. */
-function tryFile(place: Place, file: TextFile, how: How): readonly Told[] {
-  const { manifests, findings } = readManifests(file.text, file.path)
-  if (findings.length > 0) return [{ findings, says: 'nothing was tried' }]
+/** Runs the Checks of a file. A file without any is checked as plain manifests. */
+function checkFile(files: FileTree, { path, text }: TextFile, options: EachOptions): readonly Section[] {
+  const { manifests, findings } = readManifests(text, path)
+  if (findings.length > 0) return [{ findings, summary: `${path} was not checked` }]
+  if (manifests.length === 0) return reject(`there is no Kubernetes object in "${path}"`)
   const checks = manifests.filter(({ object }) => isCheck(object))
-  if (checks.length === 0) return [checkManifests(manifests, how.seed)]
-  const beside = (read: typeof filesAt) => (path: string) => read(place, `${folderOf(file.path)}${path}`)
-  const luggage = { neighbours: manifests, read: beside(filesAt), find: beside(found) }
+  if (checks.length === 0) {
+    const { says, ...result } = checkManifests(manifests, options.seed)
+    return [{ ...result, summary: says }]
+  }
   return checks.map((manifest) => {
-    const tried = runCheck({ manifest, inputsOf: (check) => inputsFor(check, luggage), ...how })
-    return { findings: tried.findings, says: summarizeCheck(tried) }
+    const inputsOf = (check: CheckFile) => inputsFor(check, inputSource(files, manifest, manifests))
+    const result = runCheck({ manifest, inputsOf, ...options })
+    return { ...result, summary: summarizeCheck(result) }
   })
 }
 
-const isError = ({ severity }: Finding): boolean => severity === 'error'
+const sectionLines = ({ findings, assumptions = [], summary }: Section): readonly string[] => [
+  ...findings.map(findingText),
+  ...assumptions.map(({ subject, message }) => `assumption: ${subject}: ${message}`),
+  `${summary}.`,
+]
+
+function checkAll(files: FileTree, inputs: readonly TextFile[], options: EachOptions): Finished {
+  const sections = inputs.flatMap((file) => checkFile(files, file, options))
+  const findings = sections.flatMap((section) => section.findings)
+  const out = `${sections.flatMap(sectionLines).join('\n')}\n`
+  if (findings.some(({ severity, isInconclusive }) => severity === 'error' && !isInconclusive))
+    return { out, code: EXIT.failed }
+  return { out, code: findings.some(({ isInconclusive }) => isInconclusive) ? EXIT.inconclusive : EXIT.passed }
+}
+
+function checkEach(
+  files: FileTree,
+  checks: readonly TextFile[],
+  paths: readonly string[],
+  options: EachOptions,
+): Finished {
+  const resultsWith = (other: TextFile) =>
+    checks.flatMap((file) => runChecksWith(file, other, { ...options, find: stepFiles(files, file.path) }))
+  const rows = paths.flatMap((path) => filesAt(files, path)).map((other) => [other.path, resultsWith(other)] as const)
+  const verdicts = rows.flatMap(([, results]) => results.map(({ is }) => is))
+  if (verdicts.length === 0) return reject('--each needs at least one Check and one file of manifests')
+  const code = verdicts.includes('broken')
+    ? EXIT.failed
+    : verdicts.includes('unknown')
+      ? EXIT.inconclusive
+      : EXIT.passed
+  return { out: tableText(rows), code }
+}
 
 const FLAGS: Flags = {
-  each: { kind: 'stringSlice', help: 'Try the checks with each of these files in place of their own manifests.' },
-  runs: { kind: 'int', help: 'How many runs of each check, instead of what it says.' },
-  seed: { kind: 'int', default: '1', help: 'Another number, another cluster.' },
+  each: { kind: 'stringSlice', help: 'Run the Checks with each of these files in place of their own manifests.' },
+  runs: { kind: 'int', help: 'The number of runs of each Check. Overrides its "runs".' },
+  seed: { kind: 'int', default: '1', help: 'The seed of the first cluster.' },
 }
 
 const USAGE = 'usage: kubefold check FILE… [--each FILE-OR-FOLDER] [--runs N] [--seed N]\n'
 
-function check(place: Place, names: readonly string[], flags: FlagValues): Finished {
-  const how = { seed: flags.number('seed'), ...(flags.given('runs') && { runs: flags.number('runs') }) }
-  const files = names.flatMap((name) => filesAt(place, name))
-  if (flags.given('each')) {
-    const others = flags.list('each').flatMap((name) => filesAt(place, name))
-    const rows = others.map((other) => [other.path, files.flatMap((file) => runChecksWith(file, other, how))] as const)
-    return { out: tableText(rows), code: rows.some(([, fates]) => fates.some(({ is }) => is === 'broken')) ? 1 : 0 }
-  }
-  const told = files.flatMap((file) => tryFile(place, file, how))
-  const lines = told.flatMap(({ findings, says }) => [...findings.map(findingText), `${says}.`])
-  return { out: `${lines.join('\n')}\n`, code: told.some(({ findings }) => findings.some(isError)) ? 1 : 0 }
+function check(files: FileTree, paths: readonly string[], flags: FlagValues): Finished {
+  const runs = flags.given('runs') ? flags.number('runs') : undefined
+  if (runs !== undefined && !(runs >= 1 && runs <= MAX_RUNS)) reject(`--runs must be from 1 to ${MAX_RUNS}`)
+  const options = { seed: flags.number('seed'), ...(runs !== undefined && { runs }) }
+  const inputs = paths.flatMap((path) => filesAt(files, path))
+  if (inputs.length === 0) reject(`there are no manifests in ${paths.join(', ')}`)
+  return flags.given('each') ? checkEach(files, inputs, flags.list('each'), options) : checkAll(files, inputs, options)
 }
 
 function run(host: CommandHost): Finished {
-  const [, verb, ...words] = host.argv
-  const parsed = parseFlags(FLAGS, words)
-  if (verb !== 'check' || 'problem' in parsed || parsed.args.length === 0) return { err: USAGE, code: 2 }
+  const [, verb, ...args] = host.argv
+  const parsed = parseFlags(FLAGS, args)
+  if (verb !== 'check' || 'problem' in parsed || parsed.args.length === 0) return { err: USAGE, code: EXIT.usage }
   try {
-    return check(host, parsed.args, parsed.values)
+    return check(terminalFiles(host), parsed.args, parsed.values)
   } catch (thrown) {
-    const { noFile } = thrown as { readonly noFile?: string }
-    if (noFile === undefined) throw thrown
-    return { err: `kubefold: there is no file or folder "${noFile}"\n`, code: 2 }
+    const { usage } = thrown as Partial<UsageError>
+    if (usage === undefined) throw thrown
+    return { err: `kubefold: ${usage}\n`, code: EXIT.usage }
   }
 }
 

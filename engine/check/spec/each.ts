@@ -1,61 +1,62 @@
-/**
- * One check tried with many manifests, each by itself: to see whether it tells what is good from what is not, or which of one's applications
- * live up to it.
- */
+/** `--each`: runs Checks with other manifests in place of their own, to see which of them pass. */
 import { rememberedByText } from '../../std/remembered.ts'
-import { type Manifest, readManifests } from '../manifests/manifest.ts'
+import type { Environment } from '../cluster/deploy.ts'
+import { readManifests } from '../manifests/manifest.ts'
 import { isCheck } from './check-file.ts'
-import { manifestsIn, type TextFile } from './inputs.ts'
+import { type InputSource, inputsFor, manifestsIn, type TextFile } from './inputs.ts'
 import type { CheckResult } from './result.ts'
 import { runCheck } from './run-check.ts'
 
-export interface How {
+export interface EachOptions {
   readonly seed: number
-  /** Instead of what the check says. */
+  /** Overrides the Check's `runs`. */
   readonly runs?: number
+  readonly environment?: Environment
+  /** Finds the files that steps use. */
+  readonly find?: InputSource['find']
 }
 
-/** What came of one check with the manifests of one file. */
-export interface Fate {
+/** The result of one Check with the manifests of one file. */
+export interface EachResult {
   readonly check: string
   readonly is: 'held' | 'broken' | 'unknown'
-  /** Which expectation was broken, or why nobody knows. */
+  /** The expectation that is broken, or why the result is unknown. */
   readonly text: string
 }
 
-const checksIn = ({ text, path }: TextFile): readonly Manifest[] =>
-  readManifests(text, path).manifests.filter(({ object }) => isCheck(object))
-
-function fateOf({ name, expectations, findings }: CheckResult): Fate {
+function summaryOf({ name, expectations, findings }: CheckResult): EachResult {
   const broken = expectations.find(({ verdict }) => verdict === 'broken')
-  if (broken) return { check: name, is: 'broken', text: broken.because ?? broken.says }
-  if (expectations.length > 0 && expectations.every(({ verdict }) => verdict === 'held'))
-    return { check: name, is: 'held', text: '' }
-  const unreached = expectations.find(({ verdict }) => verdict === 'not reached')
-  const why = unreached
-    ? `nothing gave an occasion for ${unreached.says}`
-    : findings.find(({ severity }) => severity === 'error')?.message
-  return { check: name, is: 'unknown', text: why ?? 'it was not tried' }
+  if (broken) return { check: name, is: 'broken', text: broken.because ?? broken.name ?? broken.says }
+  const open = expectations.find(({ verdict }) => verdict !== 'held')
+  if (expectations.length > 0 && !open) return { check: name, is: 'held', text: '' }
+  const error = findings.find(({ severity }) => severity === 'error')
+  const subject = error?.object && error.object !== `Check ${name}` ? `${error.object}: ` : ''
+  return { check: name, is: 'unknown', text: error ? `${subject}${error.message}` : (open?.reason ?? '') }
 }
 
-/** All of it follows from the texts, and people try again when they have changed one of many. */
-const fates = rememberedByText((asked: string): readonly Fate[] => {
-  const [checks, file, how] = JSON.parse(asked) as readonly [TextFile, TextFile, How]
-  const luggage = { ...manifestsIn([file]), files: {} }
-  return checksIn(checks).map((manifest) => fateOf(runCheck({ manifest, inputsOf: () => luggage, ...how })))
-})
+function runAll(checks: TextFile, file: TextFile, { find = () => [], ...options }: EachOptions): readonly EachResult[] {
+  const source: InputSource = { documents: [], load: () => manifestsIn([file]), find }
+  const inputsOf: Parameters<typeof runCheck>[0]['inputsOf'] = (check) =>
+    inputsFor({ ...check, manifests: [file.path] }, source)
+  return readManifests(checks.text, checks.path)
+    .manifests.filter(({ object }) => isCheck(object))
+    .map((manifest) => summaryOf(runCheck({ manifest, inputsOf, ...options })))
+}
 
-/** How each check in a file fares with the manifests of another. */
-export const runChecksWith = (checks: TextFile, file: TextFile, how: How): readonly Fate[] =>
-  fates(JSON.stringify([checks, file, how]))
+/** Exercises are graded again after every edit, and most of their files stay the same. */
+const cached = rememberedByText((key) => runAll(...(JSON.parse(key) as Parameters<typeof runAll>)))
 
-const fateText = ({ is, text }: Fate): string => (text === '' ? is : `${is}: ${text}`)
+/** Runs each Check in `checks` with the manifests of `file`. */
+export const runChecksWith = (checks: TextFile, file: TextFile, options: EachOptions): readonly EachResult[] =>
+  options.environment || options.find ? runAll(checks, file, options) : cached(JSON.stringify([checks, file, options]))
 
-/** A line for each, in two columns. */
-export function tableText(rows: readonly (readonly [file: string, fates: readonly Fate[]])[]): string {
-  const lines = rows.flatMap(([file, all]) =>
-    all.map((fate) => [all.length === 1 ? file : `${file} ${fate.check}`, fateText(fate)] as const),
+const resultText = ({ is, text }: EachResult): string => (text === '' ? is : `${is}: ${text}`)
+
+/** One line for each file and Check, in two columns. */
+export function tableText(rows: readonly (readonly [file: string, results: readonly EachResult[]])[]): string {
+  const lines = rows.flatMap(([file, results]) =>
+    results.map((result) => [results.length === 1 ? file : `${file} ${result.check}`, resultText(result)] as const),
   )
   const width = Math.max(0, ...lines.map(([name]) => name.length))
-  return lines.map(([name, says]) => `${name.padEnd(width)}  ${says}\n`).join('')
+  return lines.map(([name, text]) => `${name.padEnd(width)}  ${text}\n`).join('')
 }

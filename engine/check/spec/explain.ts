@@ -1,66 +1,107 @@
-/**
- * Why an expression is false, in a few words: the part of it that settles it, and what that comes to. People read the expression beside it
- * and want to know the number.
- */
-import { type Node, parse } from '../../std/cel/parse.ts'
+/** Explains why a condition has the wrong value: finds the subexpression that decides it, and describes that. */
+import type { KubeObject } from '../../api/object.ts'
+import type { Call, Node, Walk } from '../../std/cel/parse.ts'
 import { type Asking, answer } from '../../std/cel/run.ts'
-import { isList, isMap, jsonOfValue, type Value } from '../../std/cel/values.ts'
+import { isFailed, isList, isMap, jsonOfValue, type Value } from '../../std/cel/values.ts'
+import type { Verdict } from '../manifests/readiness.ts'
+import { explainTraffic } from './explain-traffic.ts'
+import { type Library, newContext, objectOf, workloadsFor } from './library.ts'
+import { nameOf, objectAt, pendingRollout, readinessAt, readinessOf, type Snapshot } from './objects.ts'
+import type { Problem } from './problem.ts'
+import { sourceOf } from './syntax.ts'
 
-const COMPARES = ['_==_', '_!=_', '_<_', '_<=_', '_>_', '_>=_']
+const COMPARISONS = ['_==_', '_!=_', '_<_', '_<=_', '_>_', '_>=_']
 
-/** An object by its name; anything else as JSON, cut where it gets long. */
-function shown(value: Value): string {
-  const { kind, metadata } = (isMap(value) ? jsonOfValue(value) : {}) as {
-    readonly kind?: string
-    readonly metadata?: { readonly name?: string }
-  }
-  if (metadata?.name !== undefined) return `${kind} ${metadata.name}`
-  if (isList(value)) return value.length === 0 ? 'an empty list' : value.map(shown).join(', ')
+const MAX_LENGTH = 80
+
+function valueText(value: Value): string {
+  const object = objectOf(value)
+  if (object) return nameOf(object)
+  const name = isMap(value) ? value.get('name') : undefined
+  if (typeof name === 'string') return `"${name}"`
+  if (isList(value)) return value.length === 0 ? 'an empty list' : value.map(valueText).join(', ')
   const text = JSON.stringify(jsonOfValue(value))
-  return text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS)}…` : text
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text
 }
 
-const MOST_LETTERS = 80
-
-/** Where a part of the expression begins and ends. */
-type Span = readonly [from: number, to: number]
-
-export interface Questioned extends Asking {
-  /** What else there is to say of a name that is false. */
-  readonly reasons: Readonly<Record<string, () => string>>
+interface Scope extends Asking {
+  readonly snapshot: Snapshot
+  readonly library: Library
 }
 
-interface Reading extends Questioned {
-  readonly text: string
+const detailsOf = (verdict: Verdict): readonly string[] => (verdict.is === 'not ready' ? verdict.why().because : [])
+
+const notReady = (name: string, verdict: Verdict): Problem | undefined =>
+  verdict.is === 'not ready'
+    ? { message: `${name} is not ready: ${verdict.says}`, details: detailsOf(verdict) }
+    : undefined
+
+function explainReady({ world, applied }: Snapshot): Problem | undefined {
+  const unready = applied.filter((ref) => readinessAt(world, ref).is === 'not ready')
+  const ref = unready.find(({ resource }) => resource !== 'services') ?? unready[0]
+  const object = ref && objectAt(world, ref)
+  return ref && notReady(object ? nameOf(object) : `${ref.resource} ${ref.key}`, readinessAt(world, ref))
 }
 
-const slice = ({ text }: Reading, [from, to]: Span): string => text.slice(from, to).trim()
-
-/** The first for which it does not hold. */
-function exception(node: Extract<Node, { is: 'walk' }>, reading: Reading): string | undefined {
-  const range = answer(node.range, reading)
-  const [name = ''] = node.names
-  if (node.name !== 'all' || !isList(range)) return undefined
-  const one = range.find(
-    (value) => answer(node.steps[0]!, { ...reading, names: { ...reading.names, [name]: value } }) !== true,
-  )
-  return one === undefined ? undefined : `it does not hold for ${shown(one)}`
+function explainRollout({ world }: Snapshot, workloads: readonly KubeObject[]): Problem | undefined {
+  const pending = workloads.find(pendingRollout)
+  if (!pending) return undefined
+  const details = detailsOf(readinessOf(world, pending))
+  return { message: `${nameOf(pending)} is not rolled out: ${pendingRollout(pending)}`, details }
 }
 
-function reason(node: Node, reading: Reading, span: Span): string {
-  if (node.is === 'walk') return exception(node, reading) ?? `${slice(reading, span)} is false`
-  if (node.is === 'name' && reading.reasons[node.name]) return reading.reasons[node.name]!()
-  if (node.is !== 'call') return `${slice(reading, span)} is false`
-  const [left, right] = node.args
-  if (node.name === '_&&_')
-    return answer(left!, reading) === true
-      ? reason(right!, reading, [node.at + 2, span[1]])
-      : reason(left!, reading, [span[0], node.at])
-  if (!COMPARES.includes(node.name)) return `${slice(reading, span)} is false`
-  return `${slice(reading, [span[0], node.at])} is ${shown(answer(left!, reading))}`
+function explainFunction({ name, args }: Call, scope: Scope): Problem | undefined {
+  const { snapshot, library } = scope
+  const [first, second] = args.map((argument) => answer(argument, scope))
+  if (name === 'rolledOut') return explainRollout(snapshot, workloadsFor(snapshot.world, first))
+  const object = name === 'ready' && first !== undefined ? objectOf(first) : undefined
+  if (object) return notReady(nameOf(object), readinessOf(snapshot.world, object))
+  if (name !== 'answers' && name !== 'reaches') return undefined
+  const [destination, selector] = (name === 'answers' ? [first] : [second, first]) as [string, string?]
+  return explainTraffic(snapshot.world, destination, library.probe(destination, selector)(snapshot.world))
 }
 
-export function whyNot(text: string, asking: Questioned): string {
-  const node = parse(text)
-  return 'is' in node ? reason(node, { ...asking, text }, [0, text.length]) : text
+function explainCall(call: Call, scope: Scope, actual: boolean): Problem | undefined {
+  const [left, right] = call.args
+  if (call.name === '!_') return explainNode(left!, scope, !actual)
+  if (call.name === (actual ? '_||_' : '_&&_'))
+    return explainNode(answer(left!, scope) === actual ? left! : right!, scope, actual)
+  if (!COMPARISONS.includes(call.name)) return actual ? undefined : explainFunction(call, scope)
+  const sides = call.args.filter((side) => side.is !== 'literal')
+  const values = sides.map((side) => `${sourceOf(side)} is ${valueText(answer(side, scope))}`)
+  return sides.length > 0 ? { message: values.join(' and ') } : undefined
+}
+
+/** The item for which `all` fails or `exists` succeeds. */
+function explainWalk({ name, names, range, steps: [body] }: Walk, scope: Scope, actual: boolean): Problem | undefined {
+  const items = answer(range, scope)
+  if (name !== (actual ? 'exists' : 'all') || names.length > 1 || !isList(items)) return undefined
+  const scopeOf = (item: Value): Scope => ({ ...scope, names: { ...scope.names, [names[0]!]: item } })
+  const item = items.find((one) => answer(body!, scopeOf(one)) === actual)
+  if (item === undefined) return undefined
+  const inner = explainNode(body!, scopeOf(item), actual)
+  const prefix = `it ${actual ? 'holds' : 'does not hold'} for `
+  const rest = inner.message.startsWith(prefix) ? `, ${inner.message.slice(prefix.length)}` : `: ${inner.message}`
+  return { ...inner, message: `${prefix}${valueText(item)}${rest}` }
+}
+
+function explainNode(node: Node, scope: Scope, actual: boolean): Problem {
+  const fallback = { message: `${sourceOf(node)} is ${actual}` }
+  if (node.is === 'call') return explainCall(node, scope, actual) ?? fallback
+  if (node.is === 'walk') return explainWalk(node, scope, actual) ?? fallback
+  return (node.is === 'name' && node.name === 'ready' && explainReady(scope.snapshot)) || fallback
+}
+
+const OPTIONAL_FIELD = 'Kubernetes omits empty fields. Test the field with has(), or write `x.?field.orValue(0)`.'
+
+export function explain(root: Node, library: Library, snapshot: Snapshot, expected: boolean): Problem {
+  const scopeWith = (partialTraffic: boolean): Scope => {
+    const names = library.enter(newContext(snapshot, partialTraffic))
+    return { names, functions: library.functions, snapshot, library }
+  }
+  const scope = scopeWith(answer(root, scopeWith(false)) === expected)
+  const value = answer(root, scope)
+  if (!isFailed(value)) return explainNode(root, scope, !expected)
+  const message = `the condition cannot be evaluated: ${value.mistake}`
+  return { message, ...(value.mistake.startsWith('no such key') && { fix: OPTIONAL_FIELD }) }
 }

@@ -1,178 +1,125 @@
-/**
- * Conditions of a check: expressions in CEL, the language of Kubernetes' own policies, about a whole cluster. Every kind is a list of its
- * objects (`pods`, `deployments`) without those of the cluster itself, which are in kube-system; and there is a word for what people ask
- * most: whether something is ready, and whether it answers.
- */
-
-import { FUNCTIONS } from '../../api/expressions/language.ts'
+/** The conditions of a Check: CEL expressions about a whole cluster, in which each kind is a list of its objects. */
 import { jsonType } from '../../api/expressions/native-type.ts'
-import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
+import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
-import { allServed, kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
-import { matchesLabels } from '../../api/selector.ts'
-import { isMistake, parseSelector } from '../../api/selector-text.ts'
-import type { World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import { allServed, resourceNameOf } from '../../api/schema-table.ts'
+import { collectionOf } from '../../etcd/store.ts'
 import { compile, isUnreadable } from '../../std/cel/cel.ts'
-import { functionsOf, type Table } from '../../std/cel/functions.ts'
+import { type Node, parse } from '../../std/cel/parse.ts'
+import { answer } from '../../std/cel/run.ts'
 import { BOOL, listOf, typeText } from '../../std/cel/types.ts'
-import { failed, isFailed, jsonOfValue, type Value, valueOfJson } from '../../std/cel/values.ts'
-import { remembered } from '../../std/remembered.ts'
-import { getSorted } from '../../std/sorted.ts'
-import type { Millis } from '../../std/time.ts'
-import { judge } from '../manifests/readiness.ts'
-import { whyNot } from './explain.ts'
-import { answers, reaches } from './traffic.ts'
+import { isFailed } from '../../std/cel/values.ts'
+import { didYouMean } from '../schema/problems.ts'
+import { explain } from './explain.ts'
+import { createLibrary, isPartial, kindNamed, type Library, newContext } from './library.ts'
+import { objectAt, readinessAt, type Snapshot, visibleObjects } from './objects.ts'
+import type { Problem } from './problem.ts'
+import { type Reference, referencesIn } from './references.ts'
+import { allNodes, freeNames } from './syntax.ts'
+import { isSameList, type Probe, type Traffic } from './traffic.ts'
 
-/** Where an object is in the store. */
-export interface ObjectRef {
-  readonly resource: ResourceName
-  readonly key: string
-}
-
-/** A cluster, and what was brought into it. */
-export interface Snapshot {
-  readonly world: World
-  readonly applied: readonly ObjectRef[]
+/** Both are false if the evaluation fails. They differ only if some connections succeed and others do not. */
+export interface Evaluation {
+  /** The condition is true whichever endpoints the connections are sent to. */
+  readonly mustHold: boolean
+  /** The condition is true for some choice of endpoints. */
+  readonly mayHold: boolean
+  readonly error?: string
+  /** The result depends on something that is not modelled. */
+  readonly unmodelled?: Problem
 }
 
 export interface Condition {
   readonly text: string
-  readonly holds: (scene: Snapshot) => boolean
-  /** Why it has no answer now: something that it speaks of is not there. */
-  readonly mistake: (scene: Snapshot) => string | undefined
-  /** What makes it false now, or keeps it from being answered. */
-  readonly whyNot: (scene: Snapshot) => string
+  readonly readsReady: boolean
+  readonly evaluate: (snapshot: Snapshot) => Evaluation
+  /** Why the condition does not have the expected value. */
+  readonly explain: (snapshot: Snapshot, expected: boolean) => Problem
+  /** What the condition names. It tests nothing unless each of these matches at some time. */
+  readonly references: readonly Reference[]
+  /** The objects that the condition is about. */
+  readonly subjects: (snapshot: Snapshot) => readonly KubeObject[]
 }
 
-// ---- objects as expressions see them ----
-
-/** The first of a name wins: `events` are those of the core group. */
-const kindNamed = (name: string): ServedKind | undefined =>
-  allServed().find(({ plural, verbs }) => plural === name && verbs.includes('list'))
-
-/** Which object a value stands for: who asks whether it is ready means that one. */
-const originals = new WeakMap<object, KubeObject>()
-
-const valueOf = remembered((object: KubeObject): Value => {
-  const value = valueOfJson(object)
-  originals.set(value as object, object)
-  return value
-})
-
-const valuesOf = (world: World, resource: ResourceName): readonly Value[] =>
-  listObjects(world.server.store, resource)
-    .filter(({ metadata }) => metadata.namespace !== 'kube-system')
-    .map(valueOf)
-
-type Identified = Pick<KubeObject, 'apiVersion' | 'kind' | 'metadata'>
-
-const objectOf = (value: Value): Identified => originals.get(value as object) ?? (jsonOfValue(value) as Identified)
-
-function spotOf({ apiVersion, kind, metadata }: Identified): ObjectRef {
-  const served = kindOfObject(apiVersion, kind)
-  return { resource: served ? resourceNameOf(served) : '', key: keyFor(metadata.namespace, metadata.name) }
+interface Cached {
+  readonly inputs: readonly unknown[]
+  readonly traffic: readonly (readonly [Probe, Traffic])[]
+  readonly evaluation: Evaluation
 }
 
-const isWhole = ({ world }: Snapshot, { resource, key }: ObjectRef): boolean =>
-  judge(world, resource, key).is !== 'not ready'
-
-export const allReady = (scene: Snapshot): boolean => scene.applied.every((spot) => isWhole(scene, spot))
-
-/** The first of all manifests that is not ready, and what is said of it. */
-function whyUnready({ world, applied }: Snapshot): string {
-  const [said] = applied.flatMap(({ resource, key }) => {
-    const verdict = judge(world, resource, key)
-    return verdict.is === 'not ready'
-      ? [[`${resource} ${key}: ${verdict.says}`, ...verdict.why().because].join('; ')]
-      : []
-  })
-  return said ?? 'not everything is ready'
+function evaluateNow(root: Node, library: Library, snapshot: Snapshot): Omit<Cached, 'inputs'> {
+  const contexts = [newContext(snapshot, false), newContext(snapshot, true)] as const
+  const valueIn = (index: 0 | 1) =>
+    answer(root, { names: library.enter(contexts[index]), functions: library.functions })
+  const first = valueIn(0)
+  const second = [...contexts[0].traffic.values()].some(isPartial) ? valueIn(1) : first
+  const { unmodelled } = contexts[0]
+  const evaluation = {
+    mustHold: first === true && second === true,
+    mayHold: first === true || second === true,
+    ...(isFailed(first) && { error: first.mistake }),
+    ...(unmodelled && { unmodelled }),
+  }
+  return { evaluation, traffic: contexts.flatMap(({ traffic }) => [...traffic]) }
 }
 
-// ---- words ----
-
-type HasLabels = (object: Identified) => boolean
-
-/** What is made of a selector like `app=web,tier!=cache`. */
-function selecting(text: string, make: (hasLabels: HasLabels) => Value): Value {
-  const selector = parseSelector(text)
-  if (isMistake(selector)) return failed(selector.mistake)
-  return make(({ metadata }) => matchesLabels(selector, metadata.labels))
+/** The parts of the store that the value of an expression depends on. */
+function inputsOf(root: Node, kinds: readonly ServedKind[]): (snapshot: Snapshot) => readonly unknown[] {
+  const names = allNodes(root).flatMap((node) => ('name' in node && node.is !== 'field' ? [node.name] : []))
+  const uses = (...wanted: readonly string[]) => names.some((name) => wanted.includes(name))
+  if (uses('events', 'objects')) return ({ world }) => [world.server.store]
+  if (uses('ready', 'rolledOut')) return ({ world }) => [world.server.store.collections]
+  const resources = kinds.map(resourceNameOf)
+  return ({ world }) => resources.map((resource) => collectionOf(world.server.store, resource))
 }
 
-/** They speak of the scene that is being asked about. */
-const wordsFor = (scene: () => Snapshot): Table => ({
-  'ready(dyn): bool': (object: Value) => isWhole(scene(), spotOf(objectOf(object))),
-  'list(A).ready(): list(A)': (objects: readonly Value[]) =>
-    objects.filter((object) => isWhole(scene(), spotOf(objectOf(object)))),
-  'list(A).labelled(string): list(A)': (objects: readonly Value[], labels: string) =>
-    selecting(labels, (hasLabels) => objects.filter((object) => hasLabels(objectOf(object)))),
-  'objects(string): list(dyn)': (resource: string) => valuesOf(scene().world, resource),
-  'answers(string): bool': (destination: string) => answers(scene().world, destination),
-  'reaches(string, string): bool': (labels: string, destination: string) =>
-    selecting(labels, (hasLabels) => reaches(scene().world, hasLabels, destination)),
-})
-
-// ---- reading and asking ----
-
-const ASKS_ALL = /\bready\b(?!\()/
-const ASKS_MORE = /\bready\b|\bobjects\(/
-const ASKS_NETWORK = /\b(?:answers|reaches)\(/
-
-/** Somebody who tries all the time tries ten times a second. */
-const TRY_EVERY: Millis = 100
-
-/** What the answer follows from: as long as that is the same, so is the answer. */
-function basisFor(text: string, resources: readonly ResourceName[]): (scene: Snapshot) => readonly unknown[] {
-  if (ASKS_NETWORK.test(text)) return ({ world }) => [Math.floor(world.now / TRY_EVERY)]
-  const asksMore = ASKS_MORE.test(text)
-  return ({ world: { server } }) => [
-    ...(asksMore ? [server.store.revision] : []),
-    ...resources.map((resource) => getSorted(server.store.collections, resource)),
-  ]
-}
-
-/** The same answer as long as nothing has changed from which it follows. */
-function rememberedFor(
-  basis: ReturnType<typeof basisFor>,
-  ask: (scene: Snapshot) => Value,
-): (scene: Snapshot) => Value {
-  let known: { readonly from: readonly unknown[]; readonly answer: Value } | undefined
-  return (scene) => {
-    const from = basis(scene)
-    if (!known || from.some((part, index) => part !== known!.from[index])) known = { from, answer: ask(scene) }
-    return known.answer
+/** A condition is evaluated after every fact, and most facts change nothing that it reads. */
+function cachedEvaluator(root: Node, library: Library, kinds: readonly ServedKind[]): Condition['evaluate'] {
+  const readInputs = inputsOf(root, kinds)
+  let cached: Cached | undefined
+  return (snapshot) => {
+    const inputs = readInputs(snapshot)
+    const isCurrent = (known: Cached) =>
+      isSameList(known.inputs, inputs) && known.traffic.every(([probe, result]) => probe(snapshot.world) === result)
+    if (!cached || !isCurrent(cached)) cached = { inputs, ...evaluateNow(root, library, snapshot) }
+    return cached.evaluation
   }
 }
 
-/** Reads an expression; a text that says what is wrong with it, and where. */
-export function readCondition(text: string): Condition | string {
-  const kinds = [...new Set(text.match(/\b[a-z]+\b/g) ?? [])].flatMap((name) => kindNamed(name) ?? [])
-  let asked!: Snapshot
-  const functions = new Map([...FUNCTIONS, ...functionsOf(wordsFor(() => asked))])
-  const types = kinds.map((served) => [served.plural, listOf(jsonType(served))] as const)
-  const program = compile(text, { variables: { ready: BOOL, ...Object.fromEntries(types) }, functions })
-  if (isUnreadable(program)) return program.problem
+function compileError(problem: string, library: Library): Problem {
+  const unknown = /undeclared reference to '(\w+)'/.exec(problem)?.[1]
+  const names = ['ready', ...allServed().map(({ plural }) => plural), ...library.functions.keys()]
+  const [first = ''] = problem.split('\n')
+  const message = first.replace(/^ERROR: <input>:\d+:(\d+): (.*?)( \(in container ''\))?$/, '$2 at column $1')
+  const suggestion = unknown === undefined || names.includes(unknown) ? undefined : didYouMean(unknown, names)
+  return { message: `invalid CEL expression: ${message}`, fix: suggestion ?? 'Correct the expression.' }
+}
+
+const unreadyObjects = ({ world, applied }: Snapshot): readonly KubeObject[] =>
+  applied.filter((ref) => readinessAt(world, ref).is === 'not ready').flatMap((ref) => objectAt(world, ref) ?? [])
+
+export function compileCondition(text: string): Condition | Problem {
+  const root = parse(text)
+  const names = 'is' in root ? [...new Set(freeNames(root))] : []
+  const [kinds, readsReady] = [names.flatMap((name) => kindNamed(name) ?? []), names.includes('ready')]
+  const library = createLibrary({ kinds, readsReady, readsStatus: /\.\??status\b/.test(text) })
+  const variables = { ready: BOOL, ...Object.fromEntries(kinds.map((kind) => [kind.plural, listOf(jsonType(kind))])) }
+  const program = compile(text, { variables, functions: library.functions })
+  if (isUnreadable(program)) return compileError(program.problem, library)
   if (typeText(program.type) !== 'bool')
-    return `a condition is true or false, and this is ${typeText(program.type)}: ${text}`
-  const namesIn = (scene: Snapshot): Readonly<Record<string, Value>> => {
-    asked = scene
-    const lists = kinds.map((served) => [served.plural, valuesOf(scene.world, resourceNameOf(served))])
-    return { ...(ASKS_ALL.test(text) && { ready: allReady(scene) }), ...Object.fromEntries(lists) }
+    return { message: `must be true or false, but has the type ${typeText(program.type)}`, fix: 'Add a comparison.' }
+  const references = referencesIn(root as Node, library)
+  const subjects = (snapshot: Snapshot): readonly KubeObject[] => {
+    const named = references.flatMap((reference) => reference.subjects?.(snapshot) ?? [])
+    const listed = named.length > 0 ? [] : kinds.flatMap((kind) => visibleObjects(snapshot.world, resourceNameOf(kind)))
+    return [...named, ...listed, ...(readsReady ? unreadyObjects(snapshot) : [])]
   }
-  const whyNotIn = (scene: Snapshot): string => {
-    const names = namesIn(scene)
-    const found = program.ask(names)
-    return isFailed(found)
-      ? found.mistake
-      : whyNot(text, { names, functions, reasons: { ready: () => whyUnready(scene) } })
+  return {
+    text,
+    readsReady,
+    evaluate: cachedEvaluator(root as Node, library, kinds),
+    explain: (snapshot, expected) => explain(root as Node, library, snapshot, expected),
+    references,
+    subjects,
   }
-  const basis = basisFor(text, kinds.map(resourceNameOf))
-  const answerIn = rememberedFor(basis, (scene) => program.ask(namesIn(scene)))
-  const mistakeIn = (scene: Snapshot): string | undefined => {
-    const found = answerIn(scene)
-    return isFailed(found) ? found.mistake : undefined
-  }
-  return { text, holds: (scene) => answerIn(scene) === true, mistake: mistakeIn, whyNot: whyNotIn }
 }

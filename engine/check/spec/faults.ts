@@ -1,7 +1,4 @@
-/**
- * What may go wrong, under names that people know, and as what it happens to a cluster. A mishap has a beginning and, some time later, an
- * end. Written down it is a step of a check, so what a search has found can be kept as a test.
- */
+/** The faults that a Check can inject: their targets, and the facts that start and end them. */
 import type { Pod } from '../../api/types.generated.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import { machineOf, type World } from '../../cluster/world.ts'
@@ -12,48 +9,49 @@ import type { Millis } from '../../std/time.ts'
 
 export interface Fault {
   readonly fault: FaultKind
-  /** A node, a part of the cluster, a Pod, or `node-1 node-2` for a link. */
-  readonly on: string
-  readonly lasts: Millis
+  /** A node, a controller, a Pod as `namespace/name`, or two nodes as `node-1 node-2`. */
+  readonly target: string
+  readonly duration: Millis
 }
 
-interface Sort {
-  readonly about: string
-  /** It strikes programs that do one thing after another, and is worst between two of them. */
-  readonly comesBetween?: true
-  /** Whom it can strike now. */
-  readonly victims: (world: World) => readonly string[]
-  readonly begins: (mishap: Fault, world: World) => readonly Fact[]
-  readonly ends: (mishap: Fault) => readonly Fact[]
+export type TargetType = 'node' | 'pair of nodes' | 'Pod' | 'controller'
+
+interface Definition {
+  readonly description: string
+  readonly targetType: TargetType
+  /** It interrupts a program, so the search injects it right after each write of that program. */
+  readonly interruptsWrites?: true
+  readonly inject: (fault: Fault, world: World) => readonly Fact[]
+  readonly recover?: (fault: Fault) => Fact
 }
 
-const typed = (line: string): Fact => ({ type: 'line/entered', terminal: 'main', line })
+const command = (line: string): Fact => ({ type: 'line/entered', terminal: 'main', line })
 
-const machines = ({ machines }: World): readonly string[] => sortedKeys(machines)
+const nodePair = (target: string): readonly [string, string] => target.split(' ') as [string, string]
 
-const links = (world: World): readonly string[] =>
-  machines(world).flatMap((one, index, all) => all.slice(index + 1).map((other) => `${one} ${other}`))
+const isLive = ({ metadata, status }: Pod): boolean =>
+  metadata.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed'
 
-const ends = (on: string): readonly [string, string] => on.split(' ') as [string, string]
+const TARGETS: Readonly<Record<TargetType, (world: World) => readonly string[]>> = {
+  node: ({ machines }) => sortedKeys(machines),
+  'pair of nodes': ({ machines }) =>
+    sortedKeys(machines).flatMap((one, index, all) => all.slice(index + 1).map((other) => `${one} ${other}`)),
+  Pod: ({ server }) =>
+    (listObjects(server.store, 'pods') as readonly Pod[])
+      .filter((pod) => pod.metadata.namespace !== 'kube-system' && isLive(pod))
+      .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+  controller: ({ controllers }) => [...sortedKeys(controllers), 'kube-scheduler'],
+}
 
-/** Those of the cluster itself are left alone. */
-const pods = ({ server }: World): readonly string[] =>
-  listObjects(server.store, 'pods')
-    .filter(({ metadata }) => metadata.namespace !== 'kube-system' && metadata.deletionTimestamp === undefined)
-    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
-
-const controlLoops = ({ controllers }: World): readonly string[] => [...sortedKeys(controllers), 'kube-scheduler']
-
-function deletion(pod: string): Fact {
-  const [namespace, name] = pod.split('/')
+function deletePod({ target }: Fault): readonly Fact[] {
+  const [namespace, name] = target.split('/')
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`
-  const request = { method: 'DELETE', path, headers: { 'user-agent': 'somebody' }, body: '' }
-  return { type: 'http/arrived', request, user: { name: 'somebody', groups: ['system:masters'] } }
+  const request = { method: 'DELETE', path, headers: { 'user-agent': 'kubefold-check' }, body: '' }
+  return [{ type: 'http/arrived', request, user: { name: 'kubefold-check', groups: ['system:masters'] } }]
 }
 
-/** Whoever is in the middle of something has done one half of it. */
-function killing(world: World, key: string): readonly Fact[] {
-  const pod = getObject(world.server.store, 'pods', key) as Pod | undefined
+function killContainers({ target }: Fault, world: World): readonly Fact[] {
+  const pod = getObject(world.server.store, 'pods', target) as Pod | undefined
   const machine = pod?.spec.nodeName
   if (!machine) return []
   const { uid } = pod.metadata
@@ -63,74 +61,75 @@ function killing(world: World, key: string): readonly Fact[] {
   })
 }
 
-const NOTHING = (): readonly Fact[] => []
+const crashComponent = ({ target, duration }: Fault): readonly Fact[] => [
+  { type: 'component/crashed', client: target, restartAfter: duration },
+]
 
-const SORTS = {
+const DEFINITIONS = {
   NodeCrash: {
-    about: 'a node loses its power',
-    victims: machines,
-    begins: ({ on }) => [{ type: 'machine/crashed', machine: on }],
-    ends: ({ on }) => [{ type: 'machine/booted', machine: on }],
+    description: 'A node loses power, and boots again later.',
+    targetType: 'node',
+    inject: ({ target }) => [{ type: 'machine/crashed', machine: target }],
+    recover: ({ target }) => ({ type: 'machine/booted', machine: target }),
   },
   NodeDrain: {
-    about: 'somebody drains a node, and later lets Pods in again',
-    victims: machines,
-    begins: ({ on }) => [typed(`kubectl drain ${on} --ignore-daemonsets --delete-emptydir-data --force &`)],
-    ends: ({ on }) => [typed(`kubectl uncordon ${on}`)],
+    description: 'A node is drained with kubectl drain, and uncordoned later.',
+    targetType: 'node',
+    inject: ({ target }) => [command(`kubectl drain ${target} --ignore-daemonsets --delete-emptydir-data --force &`)],
+    recover: ({ target }) => command(`kubectl uncordon ${target}`),
   },
-  PodDeletion: {
-    about: 'somebody deletes a Pod',
-    victims: pods,
-    begins: ({ on }) => [deletion(on)],
-    ends: NOTHING,
-  },
+  PodDeletion: { description: 'A Pod is deleted, with its grace period.', targetType: 'Pod', inject: deletePod },
   ContainerCrash: {
-    about: 'the containers of a Pod end in the middle of what they do, and are started again',
-    comesBetween: true,
-    victims: pods,
-    begins: ({ on }, world) => killing(world, on),
-    ends: NOTHING,
+    description: 'The containers of a Pod are killed, and the kubelet restarts them.',
+    targetType: 'Pod',
+    interruptsWrites: true,
+    inject: killContainers,
   },
-  LinkCut: {
-    about: 'no packets get from one node to another',
-    victims: links,
-    begins: ({ on }) => [{ type: 'link/cut', between: ends(on) }],
-    ends: ({ on }) => [{ type: 'link/healed', between: ends(on) }],
+  NetworkPartition: {
+    description: 'All packets between two nodes are dropped.',
+    targetType: 'pair of nodes',
+    inject: ({ target }) => [{ type: 'link/cut', between: nodePair(target) }],
+    recover: ({ target }) => ({ type: 'link/healed', between: nodePair(target) }),
   },
   ControllerCrash: {
-    about: 'a controller or the scheduler ends and is started again',
-    comesBetween: true,
-    victims: controlLoops,
-    begins: ({ on, lasts }) => [{ type: 'component/crashed', client: on, restartAfter: lasts }],
-    ends: NOTHING,
+    description: 'A controller or the scheduler crashes, and restarts with an empty cache.',
+    targetType: 'controller',
+    interruptsWrites: true,
+    inject: crashComponent,
   },
   KubeletCrash: {
-    about: 'the kubelet of a node ends and is started again; its containers run on',
-    victims: machines,
-    begins: ({ on, lasts }) => [{ type: 'component/crashed', client: on, restartAfter: lasts }],
-    ends: NOTHING,
+    description: 'The kubelet of a node stops and restarts. Its containers keep running.',
+    targetType: 'node',
+    inject: crashComponent,
   },
-  LateNews: {
-    about: 'a controller or the scheduler hears of nothing new',
-    victims: controlLoops,
-    begins: ({ on }) => [{ type: 'watch/stalled', client: on }],
-    ends: ({ on }) => [{ type: 'watch/resumed', client: on }],
+  WatchDelay: {
+    description: 'A controller or the scheduler receives no watch events, so its cache is stale.',
+    targetType: 'controller',
+    inject: ({ target }) => [{ type: 'watch/stalled', client: target }],
+    recover: ({ target }) => ({ type: 'watch/resumed', client: target }),
   },
-} satisfies Readonly<Record<string, Sort>>
+} satisfies Readonly<Record<string, Definition>>
 
-export type FaultKind = keyof typeof SORTS
+export type FaultKind = keyof typeof DEFINITIONS
 
-export const FAULT_KINDS = Object.keys(SORTS) as readonly FaultKind[]
+export const FAULT_KINDS = Object.keys(DEFINITIONS) as readonly FaultKind[]
 
-export const describeFault = (kind: FaultKind): string => SORTS[kind].about
+const definitionOf = (kind: FaultKind): Definition => DEFINITIONS[kind]
 
-export const isFaultKind = (name: unknown): name is FaultKind => FAULT_KINDS.includes(name as FaultKind)
+export const describeFault = (kind: FaultKind): string => definitionOf(kind).description
 
-export const comesBetween = (kind: FaultKind): boolean => (SORTS[kind] as Sort).comesBetween === true
+export const targetTypeOf = (kind: FaultKind): TargetType => definitionOf(kind).targetType
 
-export const victimsOf = (world: World, kind: FaultKind): readonly string[] => SORTS[kind].victims(world)
+export const interruptsWrites = (kind: FaultKind): boolean => definitionOf(kind).interruptsWrites === true
 
-export const injectionFacts = (world: World, mishap: Fault): readonly Fact[] =>
-  (SORTS[mishap.fault] as Sort).begins(mishap, world)
+/** A fault on a Pod happens once. The others last until they are repaired. */
+export const hasDuration = (kind: FaultKind): boolean => targetTypeOf(kind) !== 'Pod'
 
-export const recoveryFacts = (mishap: Fault): readonly Fact[] => (SORTS[mishap.fault] as Sort).ends(mishap)
+/** The targets that a search chooses from. Pods in kube-system are not among them. */
+export const targetsOf = (world: World, kind: FaultKind): readonly string[] => TARGETS[targetTypeOf(kind)](world)
+
+export const injectionFacts = (world: World, fault: Fault): readonly Fact[] =>
+  definitionOf(fault.fault).inject(fault, world)
+
+export const recoveryFacts = (fault: Fault): readonly Fact[] =>
+  [definitionOf(fault.fault).recover?.(fault) ?? []].flat()

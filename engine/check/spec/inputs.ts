@@ -1,58 +1,82 @@
-/** What a check brings into its cluster: the manifests that it names or that stand beside it, and the files that its command lines speak of. */
+/** The inputs of a Check: its manifests, and the files that its steps use. */
+import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { type CheckFile, isCheck } from './check-file.ts'
 
-/** What a check brings along. */
 export interface CheckInputs {
   readonly manifests: readonly Manifest[]
-  /** Texts by their names, for the home directory: what the check's own command lines speak of. */
+  /** Files for the working directory of the steps, by their path relative to the Check. */
   readonly files: Readonly<Record<string, string>>
 }
 
-/** With what is wrong in the files that hold it. */
-export interface LoadedInputs extends CheckInputs {
+export interface LoadedManifests {
+  readonly manifests: readonly Manifest[]
+  /** Problems with reading them. */
   readonly findings: readonly Finding[]
+  readonly assumptions?: readonly Assumption[]
 }
+
+export interface LoadedInputs extends CheckInputs, LoadedManifests {}
 
 export interface TextFile {
   readonly path: string
   readonly text: string
 }
 
-/** The file of this name beside the check, or all manifests in the folder of this name. */
-export type ReadBeside = (path: string) => readonly TextFile[]
+export const withoutChecks = (manifests: readonly Manifest[]): readonly Manifest[] =>
+  manifests.filter(({ object }) => !isCheck(object))
 
-/** Manifests out of files, without the checks that are among them. */
-export function manifestsIn(files: readonly TextFile[]): Omit<LoadedInputs, 'files'> {
+export function manifestsIn(files: readonly TextFile[]): LoadedManifests {
   const read = files.map(({ path, text }) => readManifests(text, path))
   return {
-    manifests: read.flatMap(({ manifests }) => manifests.filter(({ object }) => !isCheck(object))),
+    manifests: withoutChecks(read.flatMap(({ manifests }) => manifests)),
     findings: read.flatMap(({ findings }) => findings),
   }
 }
 
-const NAMED = /[\w./-]+\.(?:ya?ml|json)\b/g
+const scriptsOf = ({ steps }: CheckFile): readonly string[] => steps.flatMap((step) => ('run' in step ? step.run : []))
 
-/** Names that the check's command lines speak of; add-ons lie in every home directory. */
-const namesIn = ({ steps }: CheckFile): readonly string[] =>
-  [...new Set(steps.flatMap((step) => ('run' in step ? (step.run.match(NAMED) ?? []) : [])))].filter(
-    (name) => !name.startsWith('add-ons/'),
-  )
+const MANIFEST_FILE = /([\w./-]+\.(?:ya?ml|json))\b/g
+const PATH_ARGUMENT = /\s(?:-f|-k|--filename|--kustomize)[ =]([\w.][\w./-]*)(?=\s|;|$)/g
+const HERE_DOCUMENT = /<<-?\s*['"]?(\w+)['"]?[^\n]*\n(.*?)\n\s*\1$/gms
 
-/** `find` gives nothing for a file that is not there: then the cluster's own home directory may have it, or its shell says that there is none. */
-export const filesFor = (check: CheckFile, find: ReadBeside): CheckInputs['files'] =>
-  Object.fromEntries(namesIn(check).flatMap((name) => find(name).map(({ text }) => [name, text] as const)))
-
-interface Beside {
-  /** Of the file in which the check stands. */
-  readonly neighbours: readonly Manifest[]
-  readonly read: ReadBeside
-  readonly find: ReadBeside
+/** The files and folders that the scripts name. Add-ons are in every home directory already. */
+export function pathsInSteps(check: CheckFile): readonly string[] {
+  const matches = scriptsOf(check).flatMap((script) => [
+    ...script.matchAll(MANIFEST_FILE),
+    ...script.matchAll(PATH_ARGUMENT),
+  ])
+  return [...new Set(matches.map(([, path]) => path!))].filter((path) => !/^(add-ons)?\//.test(path))
 }
 
-export function inputsFor(check: CheckFile, { neighbours, read, find }: Beside): LoadedInputs {
-  const files = filesFor(check, find)
-  if (check.manifests.length > 0) return { ...manifestsIn(check.manifests.flatMap(read)), files }
-  return { manifests: neighbours.filter(({ object }) => !isCheck(object)), findings: [], files }
+/** The objects that steps may apply, from files and here-documents. */
+export function manifestsInSteps(check: CheckFile, { files }: CheckInputs, checkPath: string): readonly Manifest[] {
+  const folder = checkPath.slice(0, checkPath.lastIndexOf('/') + 1)
+  const named = Object.entries(files).map(([path, text]) => ({ path: `${folder}${path}`, text }))
+  const inline = scriptsOf(check).flatMap((script) =>
+    [...script.matchAll(HERE_DOCUMENT)].map(([, , text]) => ({ path: checkPath, text: text! })),
+  )
+  const isObject = ({ object }: Manifest) => typeof object.kind === 'string' && object.kind !== 'Kustomization'
+  return manifestsIn([...named, ...inline]).manifests.filter(isObject)
+}
+
+/** Where the inputs of a Check come from. Paths are relative to the folder of the Check. */
+export interface InputSource {
+  /** All documents of the Check's file. */
+  readonly documents: readonly Manifest[]
+  readonly load: (paths: readonly string[]) => LoadedManifests
+  /** The file, or the files below the folder. Nothing if it does not exist, since an earlier step may create it. */
+  readonly find: (path: string) => readonly TextFile[]
+}
+
+export function inputsFor(check: CheckFile, { documents, load, find }: InputSource): LoadedInputs {
+  const files = Object.fromEntries(
+    pathsInSteps(check)
+      .flatMap(find)
+      .map(({ path, text }) => [path, text]),
+  )
+  const loaded =
+    check.manifests.length > 0 ? load(check.manifests) : { manifests: withoutChecks(documents), findings: [] }
+  return { ...loaded, files }
 }

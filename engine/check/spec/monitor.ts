@@ -1,81 +1,119 @@
-/**
- * How an expectation stands in one run, from fact to fact: whether there was an occasion to break it, since when something is awaited, and when
- * and why it was broken.
- */
+/** Follows one expectation through the states of a run. */
+import type { KubeObject } from '../../api/object.ts'
+import { formatDuration } from '../../std/duration.ts'
 import type { Millis } from '../../std/time.ts'
-import type { Expectation } from './check-file.ts'
-import type { Condition, Snapshot } from './expression.ts'
+import { type Expectation, GATES } from './check-file.ts'
+import { changedObject } from './convergence.ts'
+import type { Condition } from './expression.ts'
+import { nameOf, type Snapshot } from './objects.ts'
+import type { Problem } from './problem.ts'
 
-export interface Standing {
-  /** It could have been broken, or was seen; otherwise a run says nothing about it. */
-  readonly isReached: boolean
-  /** Since when it holds, where it must hold in the end; since when the other condition is awaited, where one follows the other. */
-  readonly since?: Millis
-  readonly broken?: { readonly at: Millis; readonly why: string }
+/** The state of an expectation in one run. It is mutable, and belongs to that run. */
+export interface Monitor {
+  readonly expectation: Expectation
+  /** When its gate opened. */
+  openedAt?: Millis
+  /** The run has tested the expectation. */
+  isReached: boolean
+  /** `eventually`: since when the condition is true. `when`: since when a response is due. `converges`: the last change. */
+  since?: Millis | undefined
+  /** `converges`: the store revision that was last seen, and the object that changed last. */
+  revision?: number
+  changed?: KubeObject
+  unmodelled?: Problem
 }
 
-export const UNTRIED: Standing = { isReached: false }
+export const newMonitor = (expectation: Expectation): Monitor => ({ expectation, isReached: false })
 
-const REACHED: Standing = { isReached: true }
-
-const brokenAt = ({ world }: Snapshot, why: string): Standing => ({ isReached: true, broken: { at: world.now, why } })
-
-const inSeconds = (time: Millis): string => `${time / 1000} s`
-
-/** What has no answer is not known to be false. */
-function standsNever(condition: Condition, scene: Snapshot): Standing {
-  const why = condition.mistake(scene) ?? (condition.holds(scene) ? `${condition.text} is true` : undefined)
-  return why === undefined ? REACHED : brokenAt(scene, why)
+/** The next time at which the monitor decides something even if nothing happens. */
+export function deadlineOf({ expectation, openedAt, isReached, since }: Monitor): Millis | undefined {
+  if (openedAt === undefined || !('within' in expectation)) return undefined
+  if (expectation.is === 'when') return since === undefined ? undefined : since + expectation.within
+  if (isReached) return undefined
+  return since === undefined ? openedAt + expectation.within : since + expectation.for
 }
 
-type Later = Extract<Expectation, { readonly is: 'eventually' }>
-type Following = Extract<Expectation, { readonly is: 'when' }>
-
-/** It counts from when all is calm, and is met when it has held long enough. */
-function standsLater(expectation: Later, standing: Standing, scene: Snapshot, calmSince: Millis | undefined): Standing {
-  if (calmSince === undefined || standing.isReached) return standing
-  const { condition, within, lasting } = expectation
-  const { now } = scene.world
-  const since = condition.holds(scene) ? (standing.since ?? now) : undefined
-  if (since !== undefined && now - since >= lasting) return REACHED
-  if (now - calmSince >= within + lasting) {
-    const why = condition.holds(scene) ? 'it did not last' : condition.whyNot(scene)
-    return brokenAt(scene, `${why}, ${inSeconds(now - calmSince)} after all was calm`)
-  }
-  return since === standing.since ? standing : { isReached: false, ...(since !== undefined && { since }) }
+function evaluate(monitor: Monitor, condition: Condition, snapshot: Snapshot): ReturnType<Condition['evaluate']> {
+  const evaluation = condition.evaluate(snapshot)
+  if (evaluation.unmodelled) monitor.unmodelled ??= evaluation.unmodelled
+  return evaluation
 }
 
-function standsFollowing({ condition, then, within }: Following, standing: Standing, scene: Snapshot): Standing {
-  const { now } = scene.world
-  if (standing.since === undefined && !condition.holds(scene)) return standing
-  if (then.holds(scene)) return REACHED
-  const { since = now } = standing
-  if (now - since > within) return brokenAt(scene, `${then.whyNot(scene)}, ${inSeconds(within)} later`)
-  return standing.since === since ? standing : { isReached: true, since }
+function gateText({ gate }: Expectation): string {
+  if (gate === GATES.end) return 'the end of the steps and faults'
+  if (gate === GATES.lastFault) return 'the last fault'
+  return gate === GATES.deployed ? 'the start' : `the step "${gate}"`
 }
 
-/** How it stands after one more fact. */
-export function stands(
-  expectation: Expectation,
-  standing: Standing,
-  scene: Snapshot,
-  calmSince: Millis | undefined,
-): Standing {
-  if (standing.broken) return standing
+const late = (time: Millis, origin: string, problem: Problem): Problem => ({
+  ...problem,
+  message: `${formatDuration(time)} after ${origin}, ${problem.message}`,
+})
+
+type Of<Form extends Expectation['is']> = Extract<Expectation, { readonly is: Form }>
+
+function observeEventually(monitor: Monitor, snapshot: Snapshot, isSettled: boolean): Problem | undefined {
+  const expectation = monitor.expectation as Of<'eventually'>
+  const { now } = snapshot.world
+  const elapsed = now - monitor.openedAt!
+  monitor.since = evaluate(monitor, expectation.condition, snapshot).mustHold ? (monitor.since ?? now) : undefined
+  if (monitor.since !== undefined) monitor.isReached = now - monitor.since >= expectation.for
+  else if (elapsed > expectation.within || (isSettled && elapsed === expectation.within))
+    return late(elapsed, gateText(expectation), expectation.condition.explain(snapshot, true))
+  return undefined
+}
+
+function observeResponse(monitor: Monitor, snapshot: Snapshot, isSettled: boolean): Problem | undefined {
+  const { condition, consequence, within } = monitor.expectation as Of<'when'>
+  const { now } = snapshot.world
+  if (monitor.since === undefined && !evaluate(monitor, condition, snapshot).mayHold) return undefined
+  monitor.isReached = true
+  monitor.since = evaluate(monitor, consequence, snapshot).mustHold ? undefined : (monitor.since ?? now)
+  if (monitor.since === undefined || !isSettled || now - monitor.since < within) return undefined
+  return late(within, 'the "when" condition became true', consequence.explain(snapshot, true))
+}
+
+function observeConvergence(monitor: Monitor, { world }: Snapshot): Problem | undefined {
+  const expectation = monitor.expectation as Of<'converges'>
+  const changed = changedObject(world, monitor.revision ?? world.server.store.revision)
+  const elapsed = world.now - monitor.openedAt!
+  monitor.revision = world.server.store.revision
+  monitor.since = changed ? world.now : (monitor.since ?? world.now)
+  if (changed) monitor.changed = changed
+  if (changed && elapsed > expectation.within)
+    return late(elapsed, gateText(expectation), { message: `${nameOf(changed)} is still changing` })
+  monitor.isReached = world.now - monitor.since >= expectation.for
+  return undefined
+}
+
+/** Whether the state is one that the expectation wants. A condition that cannot be evaluated never is. */
+export function isGoodState(expectation: Exclude<Expectation, Of<'converges'>>, snapshot: Snapshot): boolean {
+  const condition = expectation.is === 'when' ? expectation.consequence : expectation.condition
+  const { mustHold, mayHold, error } = condition.evaluate(snapshot)
+  return expectation.is === 'never' ? !mayHold && error === undefined : mustHold
+}
+
+/** Returns the violation, if this state is one. `isSettled`: nothing more happens at this instant. */
+export function observe(monitor: Monitor, snapshot: Snapshot, isSettled: boolean): Problem | undefined {
+  const { expectation } = monitor
+  if (monitor.openedAt === undefined) return undefined
   switch (expectation.is) {
     case 'always':
-      return expectation.condition.holds(scene) ? REACHED : brokenAt(scene, expectation.condition.whyNot(scene))
-    case 'never':
-      return standsNever(expectation.condition, scene)
+    case 'never': {
+      const { mustHold, mayHold, error } = evaluate(monitor, expectation.condition, snapshot)
+      const expected = expectation.is === 'always'
+      monitor.isReached = true
+      const isViolated = expected ? !mustHold : mayHold || error !== undefined
+      return isViolated ? expectation.condition.explain(snapshot, expected) : undefined
+    }
     case 'sometimes':
-      return standing.isReached || !expectation.condition.holds(scene) ? standing : REACHED
-    case 'eventually':
-      return standsLater(expectation, standing, scene, calmSince)
+      monitor.isReached ||= evaluate(monitor, expectation.condition, snapshot).mayHold
+      return undefined
     case 'when':
-      return standsFollowing(expectation, standing, scene)
+      return observeResponse(monitor, snapshot, isSettled)
+    case 'eventually':
+      return monitor.isReached ? undefined : observeEventually(monitor, snapshot, isSettled)
+    case 'converges':
+      return monitor.isReached ? undefined : observeConvergence(monitor, snapshot)
   }
 }
-
-/** Whether more time could still change how it stands, when all is calm. */
-export const isOpen = ({ is }: Expectation, { isReached, since, broken }: Standing): boolean =>
-  !broken && ((is === 'eventually' && !isReached) || (is === 'when' && since !== undefined))

@@ -16,7 +16,7 @@ export interface ExpectationResult {
   readonly says: string
   readonly because?: string
   readonly verdict: Verdict
-  /** Why the verdict is not `held`. */
+  /** Why the verdict is `not reached` or `undecided`. */
   readonly reason?: string
 }
 
@@ -35,6 +35,8 @@ export interface Counterexample {
   readonly at: Millis
   /** YAML flow mappings. As the `steps` of the Check they reproduce the violation. */
   readonly steps: readonly string[]
+  /** The `duration` that the Check needs with these steps, if its own would not reproduce the violation. */
+  readonly duration?: Millis
   readonly timeline: readonly TimelineEntry[]
   /** How long the expectation stayed violated. If it has not ended, this is how long it was observed. */
   readonly outage?: { readonly duration: Millis; readonly hasEnded: boolean }
@@ -53,8 +55,6 @@ export interface CheckResult {
   /** Replays the counterexample in the browser. */
   readonly shared?: Shared
 }
-
-export const isUnreached = ({ verdict }: ExpectationResult): boolean => verdict === 'not reached'
 
 const VERDICTS: readonly Verdict[] = ['held', 'broken', 'not reached', 'undecided']
 

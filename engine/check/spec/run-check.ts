@@ -1,181 +1,199 @@
-/** What came of a check, for people and for programs: which expectations held, and the story of the one that did not. */
-import { keyFor } from '../../api/object.ts'
+/** Runs one Check: reads it, deploys its manifests, searches for a violation, and reports the result. */
+import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
-import { formatDuration } from '../../std/duration.ts'
+import { HOME_FILES } from '../../cluster/presets/named.ts'
+import { remembered } from '../../std/remembered.ts'
 import { type Deployed, deploy, type Environment } from '../cluster/deploy.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
 import { findLints } from '../lints/find.ts'
 import type { Choice } from '../lints/lints.ts'
+import type { Applied } from '../manifests/apply.ts'
+import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { type Manifest, readManifests } from '../manifests/manifest.ts'
-import { type CheckFile, type FileProblem, readCheckFile } from './check-file.ts'
-import type { CheckInputs, LoadedInputs } from './inputs.ts'
-import { type CheckResult, isUnreached } from './result.ts'
-import type { Done } from './run.ts'
-import { type Broken, type Trials, tryCheck } from './search.ts'
+import { titleOf } from '../manifests/identity.ts'
+import type { Manifest } from '../manifests/manifest.ts'
+import { didYouMean, problemFindings } from '../schema/problems.ts'
+import { type CheckFile, conditionsOf, readCheckFile } from './check-file.ts'
+import { type LoadedInputs, manifestsInSteps, pathsInSteps } from './inputs.ts'
+import { type ObjectRef, readinessAt } from './objects.ts'
+import type { CheckResult } from './result.ts'
+import type { InitialState } from './run.ts'
+import { search } from './search.ts'
+import { judgeSearch, type Reporter, type Verdicts, verdictOf } from './verdicts.ts'
 
-const titleOf = (name: string): string => `Check ${name}`
-
-// ---- the story of a run ----
-
-/** As a step of a check has it. */
-const deedText = (what: Done): string =>
-  'run' in what
-    ? `run: ${JSON.stringify(what.run)}`
-    : `fault: ${what.fault}, on: ${what.on}, lasts: ${formatDuration(what.lasts)}`
-
-/** What was done and went wrong, written as steps: a check that has them finds the same again without searching. */
-function stepsOf(done: readonly Done[]): readonly string[] {
-  let before = 0
-  return done.map((one) => {
-    const after = formatDuration(one.at - before)
-    before = one.at
-    return `  - {after: ${after}, ${deedText(one)}}`
-  })
-}
-
-function story({ at, why, done, seed, expectation: { because } }: Broken): readonly string[] {
-  return [
-    ...(because ? [`because ${because}`] : []),
-    `${formatDuration(at)} after everything was ready: ${why}`,
-    ...(done.length > 0 ? [`with --seed ${seed}, after these steps:`, ...stepsOf(done)] : [`with --seed ${seed}`]),
-  ]
-}
-
-// ---- a check that was tried ----
-
-function verdictsOf({ expect }: CheckFile, { broken, reached }: Trials): CheckResult['expectations'] {
-  return expect.map((expectation, index) => {
-    const { says, because } = expectation
-    const sentence = { says, ...(because && { because }) }
-    if (broken) return { ...sentence, verdict: broken.expectation === expectation ? 'broken' : 'undecided' }
-    return { ...sentence, verdict: reached[index]! > 0 ? 'held' : 'not reached' }
-  })
-}
-
-function brokenFinding({ name }: CheckFile, { placeOf }: Manifest, broken: Broken): Finding {
-  const { path, says } = broken.expectation
-  const message = `this is broken: ${says}`
-  return { severity: 'error', place: placeOf(path), object: titleOf(name), message, because: story(broken) }
-}
-
-/** An expectation that nothing could have broken has told nobody anything. */
-const unreachedFindings = (
-  { name, expect }: CheckFile,
-  { placeOf }: Manifest,
-  expectations: CheckResult['expectations'],
-): readonly Finding[] =>
-  expect
-    .filter((_expectation, index) => isUnreached(expectations[index]!))
-    .map(({ path, says }) => ({
-      severity: 'warning',
-      place: placeOf(path),
-      object: titleOf(name),
-      message: `no run gave an occasion for this, so nothing is known of it: ${says}`,
-    }))
-
-type Verdicts = Omit<CheckResult, 'linted' | 'assumptions'>
-
-function tried(check: CheckFile, manifest: Manifest, trials: Trials): Verdicts {
-  const { broken, runs } = trials
-  const expectations = verdictsOf(check, trials)
-  const about = { name: check.name, place: manifest.place, runs, expectations }
-  if (!broken) return { ...about, findings: unreachedFindings(check, manifest, expectations) }
-  return { ...about, findings: [brokenFinding(check, manifest, broken)], shared: broken.shared }
-}
-
-// ---- a check that could not be tried ----
-
-function unreadable({ object, place, placeOf }: Manifest, problems: readonly FileProblem[]): CheckResult {
-  const name = String((object.metadata as { readonly name?: string } | undefined)?.name ?? 'without a name')
-  const findings = problems.map(
-    ({ path, says }): Finding => ({
-      severity: 'error',
-      place: placeOf(path),
-      object: titleOf(name),
-      message: says,
-    }),
-  )
-  return { name, place, runs: 0, expectations: [], findings, assumptions: [], linted: [] }
-}
-
-function neverBegun({ name, expect }: CheckFile, { place }: Manifest, findings: readonly Finding[]): Verdicts {
-  const message = 'it was not tried, because not everything that it needs became ready'
-  return {
-    name,
-    place,
-    runs: 0,
-    expectations: expect.map(({ says }) => ({ says, verdict: 'undecided' })),
-    findings: [...findings, { severity: 'error', place, object: titleOf(name), message }],
-  }
-}
-
-// ---- trying ----
-
-export interface Trying {
+export interface CheckOptions {
+  /** The document of kind Check. */
   readonly manifest: Manifest
   readonly inputsOf: (check: CheckFile) => LoadedInputs
   readonly seed: number
   readonly environment?: Environment
-  /** Instead of what the check says. */
+  /** Overrides the Check's `runs`. */
   readonly runs?: number
-  /** Before what the check says. */
+  /** The Check's own `lints` override these. */
   readonly lints?: Choice
   readonly onRun?: (done: number, runs: number) => void
 }
 
-/** Clusters by their seed: each is made ready once. */
-function beginnings(
-  check: CheckFile,
-  { manifests, files }: CheckInputs,
-  environment: Environment,
-): (seed: number) => Deployed {
+const DEFAULT_ENVIRONMENT: Environment = { config: DEFAULT_CONFIG, existing: [] }
+
+const isError = ({ severity }: Finding): boolean => severity === 'error'
+
+function nameOf({ object }: Manifest): string {
+  const name = (object.metadata as { readonly name?: unknown } | null | undefined)?.name
+  return typeof name === 'string' ? name : '(unnamed)'
+}
+
+const reporterFor =
+  (manifest: Manifest): Reporter =>
+  (rule, { message, details = [], fix, path = [] }) => ({
+    severity: 'error',
+    rule,
+    place: manifest.placeOf(path),
+    object: `Check ${nameOf(manifest)}`,
+    message,
+    ...(details.length > 0 && { because: details }),
+    ...(fix && { fix }),
+  })
+
+function unknownImages({ steps }: CheckFile, { config }: Environment, report: Reporter): readonly Finding[] {
+  const matches = config.images.map(({ match }) => match)
+  return steps.flatMap((step) => {
+    if (!('image' in step) || matches.includes(step.image)) return []
+    const message = `the Config has no image rule with \`match: ${step.image}\``
+    const fix = didYouMean(step.image, matches) ?? 'Add the rule to "images" in kubefold.yaml.'
+    return [report('invalid-check', { message, fix, path: [...step.path!, 'image'] })]
+  })
+}
+
+function emptyManifests({ manifests }: CheckFile, inputs: LoadedInputs, report: Reporter): readonly Finding[] {
+  if (manifests.length === 0 || inputs.manifests.length > 0 || inputs.findings.some(isError)) return []
+  const message = `spec.manifests: there is no Kubernetes object in ${manifests.join(', ')}`
+  return [report('invalid-check', { message, fix: 'Name the files to deploy.', path: ['spec', 'manifests'] })]
+}
+
+/** The home directory of the terminal has sample files, which a step would use in place of a missing one. */
+function sampleFiles(check: CheckFile, { files }: LoadedInputs, report: Reporter): readonly Finding[] {
+  const isWritten = (path: string) => check.steps.some((step) => 'run' in step && step.run.includes(`> ${path}`))
+  return pathsInSteps(check)
+    .filter((path) => Object.hasOwn(HOME_FILES, path) && !Object.hasOwn(files, path) && !isWritten(path))
+    .map((path) => {
+      const message = `there is no file ${path} beside the Check, so its steps use the built-in sample of that name`
+      const fix = 'Correct the path. It is relative to the folder of the Check.'
+      return { ...report('invalid-check', { message, fix, path: ['spec', 'steps'] }), severity: 'warning' }
+    })
+}
+
+/** The manifests whose readiness is not modelled. */
+function unjudgedManifests({ world, applied, verdicts, unvalidated }: Deployed): readonly Manifest[] {
+  const isUnjudged = (one: Applied) =>
+    verdicts.get(one) === 'unjudged' || readinessAt(world, refOf(one)).is === 'unjudged'
+  return [...applied.filter(isUnjudged).map(({ manifest }) => manifest), ...unvalidated]
+}
+
+const refOf = ({ served, object }: Applied): ObjectRef => ({ resource: resourceNameOf(served), key: keyOf(object) })
+
+const initialStateOf = remembered((deployed: Deployed): InitialState => {
+  const { world, shared, images, verdicts } = deployed
+  const applied = deployed.applied.filter((one) => verdicts.get(one) !== 'unjudged').map(refOf)
+  const [unjudged] = unjudgedManifests(deployed)
+  return { world, shared, images, applied, unjudged: unjudged && titleOf(unjudged) }
+})
+
+const hasStarted = ({ readyAfter, findings }: Deployed): boolean => readyAfter !== undefined && !findings.some(isError)
+
+const undecided = ({ expect }: CheckFile, reason: string, findings: readonly Finding[]): Verdicts => ({
+  expectations: expect.map((expectation) => verdictOf(expectation, 'undecided', reason)),
+  findings,
+})
+
+/** The findings of the deployment give the root cause. */
+function notStarted(check: CheckFile, deployed: Deployed, seed: string, report: Reporter): Verdicts {
+  const causes = deployed.findings.filter((finding) => isError(finding) || finding.isInconclusive)
+  const [first] = causes
+  const cause = first ? `${first.object ?? first.place.file}: ${first.message}` : 'its manifests did not become ready'
+  const finding = report('check/not-started', { message: `could not start${seed}: ${cause}` })
+  return undecided(check, 'the Check could not start', [...causes, first ? { ...finding, severity: 'note' } : finding])
+}
+
+function readinessAssumptions({ expect }: CheckFile, deployed: Deployed): readonly Assumption[] {
+  if (!expect.flatMap(conditionsOf).some(({ readsReady }) => readsReady)) return []
+  return unjudgedManifests(deployed).map((manifest) => ({
+    topic: 'behavior',
+    subject: titleOf(manifest),
+    message: 'Its readiness is not modelled, so the condition "ready" leaves it out.',
+    place: manifest.place,
+  }))
+}
+
+/** Deploys once for each seed. */
+function deployer(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): (seed: number) => Deployed {
+  const { environment = DEFAULT_ENVIRONMENT, manifest } = options
   const { preset, addOns } = check
-  const later = Object.entries(files).flatMap(([path, text]) => readManifests(text, path).manifests)
+  const shared = {
+    environment,
+    preset,
+    addOns,
+    files: inputs.files,
+    later: manifestsInSteps(check, inputs, manifest.place.file),
+  }
   const known = new Map<number, Deployed>()
   return (seed) => {
-    const prepared = known.get(seed) ?? deploy(manifests, { environment, seed, preset, addOns, files, later })
-    known.set(seed, prepared)
-    return prepared
+    if (!known.has(seed)) known.set(seed, deploy(inputs.manifests, { ...shared, seed }))
+    return known.get(seed)!
   }
 }
 
-/** Reads a check and tries it, as far as it can be read and its cluster gets ready. */
-export function runCheck(trying: Trying): CheckResult {
-  const { manifest, inputsOf, seed, lints = {}, environment = { config: DEFAULT_CONFIG, existing: [] } } = trying
-  const check = readCheckFile(manifest.object)
-  if ('length' in check) return unreadable(manifest, check)
-  const luggage = inputsOf(check)
-  const begin = beginnings(check, luggage, environment)
-  const { world, applied, assumptions } = begin(seed)
-  const verdicts = tryReady(check, luggage, begin, trying)
+type Outcome = Omit<CheckResult, 'name' | 'place'>
+
+function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): Outcome {
+  const { manifest, seed, runs = check.runs, lints = {}, environment = DEFAULT_ENVIRONMENT, onRun } = options
+  const report = reporterFor(manifest)
+  const deployWith = deployer(check, inputs, options)
+  const deployed = deployWith(seed)
+  const initialState = (of: number) => (hasStarted(deployWith(of)) ? initialStateOf(deployWith(of)) : undefined)
+  const result = search({ check, initialState, runs, seed, onRun: (done) => onRun?.(done, runs) })
+  const { unreadySeed } = result
+  const verdicts =
+    unreadySeed === undefined
+      ? judgeSearch({ check, initial: initialStateOf(deployed), result, report })
+      : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? '' : ` with --seed ${unreadySeed}`, report)
+  const warnings = deployed.findings.filter((finding) => !isError(finding) && !verdicts.findings.includes(finding))
+  const lintFindings = findLints(deployed, [environment.config.lints, lints, check.lints])
   return {
     ...verdicts,
-    findings: [...findLints({ world, applied }, [environment.config.lints, lints, check.lints]), ...verdicts.findings],
-    assumptions,
-    linted: luggage.manifests.map(({ place }) => place.file),
+    runs: result.runs,
+    findings: [...warnings, ...lintFindings, ...verdicts.findings],
+    assumptions: [...(inputs.assumptions ?? []), ...deployed.assumptions, ...readinessAssumptions(check, deployed)],
+    linted: [...new Set(inputs.manifests.map(({ place }) => place.file))],
   }
 }
 
-function tryReady(
-  check: CheckFile,
-  luggage: LoadedInputs,
-  begin: (seed: number) => Deployed,
-  { manifest, seed, runs = check.runs, onRun }: Trying,
-): Verdicts {
-  const { readyAfter, findings } = begin(seed)
-  const isRefused = findings.some(({ severity }) => severity === 'error')
-  if (readyAfter === undefined || isRefused) return neverBegun(check, manifest, [...luggage.findings, ...findings])
-  const initialState = (of: number) => ({
-    ...begin(of),
-    applied: begin(of).applied.map(({ served, object }) => ({
-      resource: resourceNameOf(served),
-      key: keyFor(object.metadata.namespace, object.metadata.name),
-    })),
-  })
-  return tried(
-    check,
-    manifest,
-    tryCheck({ check, begin: initialState, runs, seed, onRun: (done) => onRun?.(done, runs) }),
-  )
+const NOT_RUN = { runs: 0, assumptions: [], linted: [] } as const
+
+function runValidCheck(check: CheckFile, options: CheckOptions): Outcome {
+  const report = reporterFor(options.manifest)
+  const inputs = options.inputsOf(check)
+  const findings = [
+    ...inputs.findings,
+    ...emptyManifests(check, inputs, report),
+    ...unknownImages(check, options.environment ?? DEFAULT_ENVIRONMENT, report),
+    ...sampleFiles(check, inputs, report),
+  ]
+  if (findings.some((finding) => isError(finding) || finding.isInconclusive))
+    return { ...NOT_RUN, ...undecided(check, 'its inputs could not be read', findings) }
+  const outcome = deployAndSearch(check, inputs, options)
+  return { ...outcome, findings: [...findings, ...outcome.findings] }
+}
+
+export function runCheck(options: CheckOptions): CheckResult {
+  const { object, place, placeOf } = options.manifest
+  const name = nameOf(options.manifest)
+  const { check, errors, warnings } = readCheckFile(object)
+  const about = { rule: 'invalid-check', object: `Check ${name}` }
+  const findings = [
+    ...problemFindings(errors, placeOf, about),
+    ...problemFindings(warnings, placeOf, about).map((finding): Finding => ({ ...finding, severity: 'warning' })),
+  ]
+  const outcome = check ? runValidCheck(check, options) : { ...NOT_RUN, expectations: [], findings: [] }
+  return { name, place, ...outcome, findings: [...findings, ...outcome.findings] }
 }

@@ -1,235 +1,301 @@
 /**
- * One run of a check: what it says is done is done, mishaps strike, and after each fact every expectation is looked at. Then everything is
- * mended, and what must be true in the end has time to become so.
+ * One run of a Check. It performs the steps, injects the faults, and evaluates every expectation after every fact. When all steps and
+ * faults have ended, it goes on until the expectations with deadlines are decided.
  */
 import type { Fact } from '../../cluster/fact.ts'
 import type { Deed, Shared } from '../../cluster/history.ts'
 import { act, stepTold } from '../../cluster/run.ts'
 import { isAtPrompt } from '../../cluster/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
-import type { CheckFile, Step } from './check-file.ts'
-import type { ObjectRef, Snapshot } from './expression.ts'
-import { type Fault, type FaultKind, injectionFacts, recoveryFacts, victimsOf } from './faults.ts'
-import { isOpen, type Standing, stands, UNTRIED } from './monitor.ts'
+import { type CheckFile, durationOf, GATES, type Step } from './check-file.ts'
+import {
+  COMMAND_TIMEOUT,
+  type CommandStep,
+  exitCodeOf,
+  failedCommand,
+  failedJob,
+  lineFor,
+  outputEnd,
+  outputSince,
+  runningDrain,
+  TERMINAL,
+  unfinishedCommand,
+  unfinishedDrain,
+  unmodelledCommand,
+} from './commands.ts'
+import { type Fault, type FaultKind, injectionFacts, recoveryFacts, targetsOf } from './faults.ts'
+import { deadlineOf, type Monitor, newMonitor, observe } from './monitor.ts'
+import type { Snapshot } from './objects.ts'
+import type { Problem } from './problem.ts'
+import { findTarget, missingTarget } from './targets.ts'
 
-/** Where runs begin: everything that was brought into the cluster is ready. */
-export interface InitialState {
+/** A cluster in which the manifests are ready. */
+export interface InitialState extends Snapshot {
   readonly shared: Shared
-  readonly world: World
-  readonly applied: readonly ObjectRef[]
+  readonly images: ImageSettings
 }
 
-/** A mishap before it is known whom it strikes: that depends on who is there by then. */
-export interface Blow {
-  readonly after: Millis
-  readonly fault: FaultKind
-  /** A name, or a number that stands for whoever is there. */
-  readonly victim: string | number
-  readonly lasts: Millis
+/** A step that the search adds. If a fault has `pick`, that number selects its target when it is injected. */
+export type SearchedStep = Step & { readonly pick?: number }
+
+export interface RunObserver {
+  /** Called after each fact. */
+  readonly onFact?: (before: World, after: World, fact: Fact) => void
+  readonly onStep?: (step: Step, now: Millis) => void
+  readonly onRecovery?: (fault: Fault, now: Millis) => void
 }
 
-export type Blows = readonly Blow[]
-
-/** Something that was done, and how long after the beginning. */
-export type Done = { readonly at: Millis } & ({ readonly run: string } | Fault)
-
-/** Somebody wrote something, and so long after the beginning. Whoever is struck now has done one half of what they were about. */
-export interface Act {
-  readonly at: Millis
-  readonly by: string
+export interface Violation {
+  readonly monitor: Monitor
+  readonly problem: Problem
+  readonly snapshot: Snapshot
 }
 
-interface Running {
-  readonly world: World
-  readonly standings: readonly Standing[]
-  readonly deeds: readonly Deed[]
-  readonly done: readonly Done[]
-  readonly acts: readonly Act[]
-  /** Lines that wait for the prompt. */
-  readonly waiting: readonly string[]
-  readonly calmSince: Millis | undefined
+/** `failed`: a command. `no target`: a fault step. `blocked`: commands never ran. */
+export interface StepProblem extends Problem {
+  readonly kind: 'failed' | 'no target' | 'unmodelled' | 'unfinished' | 'blocked'
 }
 
-export interface Outcome {
-  readonly standings: readonly Standing[]
-  readonly done: readonly Done[]
-  readonly acts: readonly Act[]
-  /** The run as a page can play it. */
-  readonly shared: Shared
-}
-
-interface Trial {
-  readonly check: CheckFile
-  readonly beginning: InitialState
-}
-
-const TERMINAL = 'main'
-
-const isBroken = ({ standings }: Running): boolean => standings.some(({ broken }) => broken !== undefined)
-
-function look({ check, beginning }: Trial, running: Running): Running {
-  const { world, calmSince } = running
-  const scene: Snapshot = { world, applied: beginning.applied }
-  const standings = running.standings.map((standing, index) => stands(check.expect[index]!, standing, scene, calmSince))
-  return { ...running, standings }
-}
-
-function doNow(trial: Trial, running: Running, fact: Fact): Running {
-  const { world, deeds } = running
-  const deed: Deed = { at: world.now, happened: world.happened, fact }
-  return look(trial, { ...running, world: act(world, fact), deeds: [...deeds, deed] })
-}
-
-/** A controller, a machine, or the program of a Pod. */
-function doerOf({ server }: World, fact: Fact): string | undefined {
-  if (fact.type !== 'process/woke') return 'client' in fact ? fact.client : 'from' in fact ? fact.from : undefined
-  const pod = listObjects(server.store, 'pods').find(({ metadata }) => metadata.uid === fact.pod)
-  return pod && `${pod.metadata.namespace}/${pod.metadata.name}`
-}
-
-/** Lets the next fact happen, and notes who wrote something with it. */
-function goOn(trial: Trial, running: Running): Running {
-  const [world, fact] = stepTold(running.world)!
-  const hasWritten = world.server.store.revision !== running.world.server.store.revision
-  const by = hasWritten ? doerOf(world, fact) : undefined
-  const acts = by === undefined ? running.acts : [...running.acts, { at: world.now - trial.beginning.world.now, by }]
-  return look(trial, { ...running, world, acts })
-}
-
-/** Types the next line when the one before has ended. */
-function typeWaiting(trial: Trial, running: Running): Running {
-  const [line, ...waiting] = running.waiting
-  if (line === undefined || !isAtPrompt(terminalOf(running.world, TERMINAL), running.world.now)) return running
-  return doNow(trial, { ...running, waiting }, { type: 'line/entered', terminal: TERMINAL, line })
-}
-
-/** Lets time pass under the eyes of every expectation, until one is broken. */
-function pass(trial: Trial, running: Running, until: Millis): Running {
-  let state = running
-  while (!isBroken(state)) {
-    state = typeWaiting(trial, state)
-    const due = nextDue(state.world.agenda)
-    if (due === undefined || due > until)
-      return look(trial, { ...state, world: { ...state.world, now: Math.max(state.world.now, until) } })
-    state = goOn(trial, state)
-  }
-  return state
-}
-
-// ---- what happens when ----
-
-/** What is yet to happen, and how long after the beginning. */
-type Planned = { readonly at: Millis } & (
-  | { readonly run: string }
-  | Fault
-  | { readonly blow: Blow }
-  | { readonly ends: Fault }
+type Scheduled = { readonly at: Millis } & (
+  | { readonly step: SearchedStep }
+  | { readonly repair: Fault; readonly name: string | undefined }
 )
 
-const typing = (trial: Trial, running: Running, line: string): Running =>
-  typeWaiting(trial, { ...running, waiting: [...running.waiting, line] })
-
-/** Lines wait for the prompt; whatever else happens does not. */
-const suffer = (trial: Trial, running: Running, facts: readonly Fact[]): Running =>
-  facts.reduce(
-    (state, fact) => (fact.type === 'line/entered' ? typing(trial, state, fact.line) : doNow(trial, state, fact)),
-    running,
-  )
-
-function struck(world: World, { fault, victim, lasts }: Blow): Fault | undefined {
-  if (typeof victim === 'string') return { fault, on: victim, lasts }
-  const victims = victimsOf(world, fault)
-  return victims.length === 0 ? undefined : { fault, on: victims[victim % victims.length]!, lasts }
+interface Command {
+  readonly line: string
+  /** Undefined if a fault runs the command. */
+  readonly step?: CommandStep
 }
 
-const inOrder = (planned: readonly Planned[]): readonly Planned[] =>
-  [...planned].sort((one, other) => one.at - other.at)
-
-interface Plan {
-  readonly running: Running
-  readonly left: readonly Planned[]
+/** The mutable state of a run. */
+export interface Run {
+  readonly check: CheckFile
+  readonly initial: InitialState
+  readonly observer: RunObserver
+  readonly monitors: readonly Monitor[]
+  readonly deeds: Deed[]
+  /** The faults and start-up times of the search that took effect, with their targets. */
+  readonly injected: Step[]
+  readonly problems: StepProblem[]
+  /** Commands run one after another. */
+  readonly queue: Command[]
+  active: (Command & { readonly outputStart: number }) | undefined
+  schedule: Scheduled[]
+  world: World
+  images: ImageSettings
+  violation: Violation | undefined
+  /** Replaces the monitors when a run is continued after its violation. */
+  stopWhen?: (snapshot: Snapshot) => boolean
+  isStopped: boolean
 }
 
-function begins(trial: Trial, { running, left }: Plan, at: Millis, mishap: Fault): Plan {
-  const noted = { ...running, done: [...running.done, { at, ...mishap }] }
+const snapshotOf = ({ world, initial }: Run): Snapshot => ({
+  world,
+  applied: initial.applied,
+  unjudged: initial.unjudged,
+})
+
+function observeAll(run: Run, isSettled = false): void {
+  if (run.isStopped) return
+  const snapshot = snapshotOf(run)
+  if (run.stopWhen) run.isStopped = run.stopWhen(snapshot)
+  for (const monitor of run.stopWhen ? [] : run.monitors) {
+    const problem = observe(monitor, snapshot, isSettled)
+    if (!problem) continue
+    run.violation = { monitor, problem, snapshot }
+    run.isStopped = true
+    return
+  }
+}
+
+function openGate(run: Run, gate: string | undefined): void {
+  const closed = run.monitors.filter(({ expectation, openedAt }) => expectation.gate === gate && openedAt === undefined)
+  for (const monitor of closed) monitor.openedAt = run.world.now
+  if (closed.length > 0) observeAll(run)
+}
+
+function moveTo(run: Run, world: World, fact: Fact): void {
+  run.observer.onFact?.(run.world, world, fact)
+  run.world = world
+  observeAll(run)
+}
+
+function perform(run: Run, fact: Fact): void {
+  run.deeds.push({ at: run.world.now, happened: run.world.happened, fact })
+  moveTo(run, act(run.world, fact), fact)
+}
+
+function finishCommand(run: Run, step: CommandStep, outputStart: number): void {
+  const [code, output] = [exitCodeOf(run.world), outputSince(run.world, outputStart)]
+  const unmodelled = unmodelledCommand(step, output)
+  if (unmodelled) run.problems.push({ ...unmodelled, kind: 'unmodelled' })
+  else if (code !== 0 && !step.mayFail) run.problems.push({ ...failedCommand(step, code, output), kind: 'failed' })
+  openGate(run, step.name)
+}
+
+/** Finishes the active command if the prompt is back, and starts the next ones. */
+function runCommands(run: Run): void {
+  while ((run.active || run.queue.length > 0) && isAtPrompt(terminalOf(run.world, TERMINAL), run.world.now)) {
+    if (run.active?.step) finishCommand(run, run.active.step, run.active.outputStart)
+    const next = run.isStopped ? undefined : run.queue.shift()
+    run.active = next && { ...next, outputStart: outputEnd(run.world) }
+    if (!next) return
+    if (next.step) run.observer.onStep?.(next.step, run.world.now)
+    perform(run, { type: 'line/entered', terminal: TERMINAL, line: next.line })
+  }
+}
+
+function performAll(run: Run, facts: readonly Fact[]): void {
+  for (const fact of facts) {
+    if (fact.type === 'line/entered') run.queue.push({ line: fact.line })
+    else perform(run, fact)
+  }
+}
+
+function nextDeadline({ monitors, stopWhen }: Run): Millis {
+  let earliest = Number.POSITIVE_INFINITY
+  for (const monitor of stopWhen ? [] : monitors) earliest = Math.min(earliest, deadlineOf(monitor) ?? earliest)
+  return earliest
+}
+
+/** Simulates up to `until`, or until `isDone`. The clock also stops at each deadline of an expectation. */
+function advance(run: Run, until: Millis, isDone?: () => boolean): void {
+  for (runCommands(run); !run.isStopped && !isDone?.(); runCommands(run)) {
+    const limit = Math.min(until, nextDeadline(run))
+    if ((nextDue(run.world.agenda) ?? Number.POSITIVE_INFINITY) <= limit) {
+      moveTo(run, ...stepTold(run.world)!)
+      continue
+    }
+    run.world = { ...run.world, now: Math.max(run.world.now, limit) }
+    observeAll(run, true)
+    if (limit === until) return
+  }
+}
+
+function pickTarget(world: World, kind: FaultKind, pick: number): string | undefined {
+  const targets = targetsOf(world, kind)
+  return targets[pick % targets.length]
+}
+
+const byTime = <Item extends { readonly at: Millis }>(items: readonly Item[]): Item[] =>
+  items.toSorted((one, other) => one.at - other.at)
+
+function inject(run: Run, { pick, ...step }: Extract<SearchedStep, Fault>): void {
+  const target = pick === undefined ? findTarget(run.world, step) : pickTarget(run.world, step.fault, pick)
+  if (target === undefined) {
+    if (step.path && !step.mayFail)
+      run.problems.push({ ...missingTarget(run.world, step), path: step.path, kind: 'no target' })
+    return openGate(run, step.name)
+  }
+  const fault = { ...step, target }
+  if (!step.path) run.injected.push(fault)
+  run.observer.onStep?.(fault, run.world.now)
+  run.schedule = byTime([...run.schedule, { at: step.at + step.duration, repair: fault, name: step.name }])
+  performAll(run, injectionFacts(run.world, fault))
+}
+
+function setStartup(run: Run, step: Extract<Step, { readonly image: string }>): void {
+  const { unknownImages, rules } = run.images
+  const timed = rules.map((rule) => (rule.match === step.image ? { ...rule, startup: step.startup } : rule))
+  run.images = { unknownImages, rules: timed }
+  if (!step.path) run.injected.push(step)
+  run.observer.onStep?.(step, run.world.now)
+  perform(run, { type: 'images/configured', settings: run.images })
+  openGate(run, step.name)
+}
+
+function start(run: Run, item: Scheduled): void {
+  if ('repair' in item) {
+    run.observer.onRecovery?.(item.repair, run.world.now)
+    performAll(run, recoveryFacts(item.repair))
+    openGate(run, item.name)
+  } else if ('run' in item.step) run.queue.push({ line: lineFor(item.step), step: item.step })
+  else if ('fault' in item.step) inject(run, item.step)
+  else setStartup(run, item.step)
+}
+
+function followSchedule(run: Run): void {
+  const hasFaults = () => run.schedule.some((item) => 'repair' in item || 'fault' in item.step)
+  for (;;) {
+    if (!hasFaults()) openGate(run, GATES.lastFault)
+    if (run.schedule.length === 0) return
+    advance(run, run.initial.world.now + run.schedule[0]!.at)
+    if (run.isStopped) return
+    start(run, run.schedule.shift()!)
+  }
+}
+
+function awaitCommands(run: Run): void {
+  advance(run, run.world.now + COMMAND_TIMEOUT, () => !run.active && runningDrain(run.world) === undefined)
+  if (run.isStopped) return
+  const { active, queue, world } = run
+  const drain = runningDrain(world)
+  const output = outputSince(world, active?.outputStart ?? outputEnd(run.initial.world))
+  const kind = queue.some(({ step }) => step) ? 'blocked' : 'unfinished'
+  const command = active?.step && unfinishedCommand(active.step, output, queue.length)
+  if (drain) run.problems.push({ ...command, ...unfinishedDrain(drain, output), kind })
+  else if (command) run.problems.push({ ...command, kind })
+}
+
+/** Among steps at the same time, start-up times come first and faults of the search last. */
+export const mergeSteps = (steps: readonly Step[], added: readonly SearchedStep[]): readonly SearchedStep[] =>
+  byTime([...added.filter((step) => 'image' in step), ...steps, ...added.filter((step) => 'fault' in step)])
+
+function newRun(check: CheckFile, initial: InitialState, added: readonly SearchedStep[], observer: RunObserver): Run {
   return {
-    running: suffer(trial, noted, injectionFacts(running.world, mishap)),
-    left: inOrder([...left, { at: at + mishap.lasts, ends: mishap }]),
+    check,
+    initial,
+    observer,
+    monitors: check.expect.map(newMonitor),
+    deeds: [],
+    injected: [],
+    problems: [],
+    queue: [],
+    active: undefined,
+    schedule: mergeSteps(check.steps, added).map((step) => ({ at: step.at, step })),
+    world: initial.world,
+    images: initial.images,
+    violation: undefined,
+    isStopped: false,
   }
 }
 
-function happen(trial: Trial, plan: Plan, planned: Planned): Plan {
-  const { running, left } = plan
-  const { at } = planned
-  if ('ends' in planned) return { left, running: suffer(trial, running, recoveryFacts(planned.ends)) }
-  if ('run' in planned) {
-    const noted = { ...running, done: [...running.done, { at, run: planned.run }] }
-    return { left, running: typing(trial, noted, planned.run) }
-  }
-  if ('fault' in planned) return begins(trial, plan, at, planned)
-  const mishap = struck(running.world, planned.blow)
-  return mishap ? begins(trial, plan, at, mishap) : plan
+/** Runs the Check's steps and the added ones. It stops at the first violation. */
+export function runOnce(
+  check: CheckFile,
+  initial: InitialState,
+  added: readonly SearchedStep[],
+  observer: RunObserver = {},
+): Run {
+  const run = newRun(check, initial, added, observer)
+  openGate(run, GATES.deployed)
+  followSchedule(run)
+  advance(run, initial.world.now + durationOf(check))
+  if (!run.isStopped) perform(run, { type: 'calm/restored' })
+  awaitCommands(run)
+  if (!run.isStopped) openGate(run, GATES.end)
+  while (!run.isStopped && Number.isFinite(nextDeadline(run)))
+    advance(run, nextDeadline(run), () => !Number.isFinite(nextDeadline(run)))
+  const job = failedJob(check.steps, outputSince(run.world, outputEnd(initial.world)))
+  if (job) run.problems.push({ ...job, kind: 'failed' })
+  return run
 }
 
-function plannedSteps(steps: readonly Step[]): readonly Planned[] {
-  let at = 0
-  return steps.map(({ after, ...what }) => {
-    at += after
-    return { at, ...what }
-  })
+/** Continues a run after its violation until `stopWhen` is true, for at most `limit`. Returns whether it became true. */
+export function continueRun(run: Run, limit: Millis, stopWhen: (snapshot: Snapshot) => boolean): boolean {
+  const end = run.world.now + limit
+  Object.assign(run, { stopWhen, isStopped: false })
+  followSchedule(run)
+  advance(run, end)
+  return run.isStopped
 }
 
-/** One after another, so far apart; what would begin too late does not. */
-function plannedBlows(blows: Blows, { faults, lasts }: CheckFile): readonly Planned[] {
-  let at = -(faults?.apart ?? 0)
-  return blows
-    .map((blow) => {
-      const begins = at + (faults?.apart ?? 0) + blow.after
-      at = begins + blow.lasts
-      return { at: begins, blow }
-    })
-    .filter((planned) => planned.at <= lasts)
-}
-
-// ---- the run ----
-
-const LOOK_EVERY: Millis = 1000
-
-const mayChange = ({ check }: Trial, { standings }: Running): boolean =>
-  standings.some((standing, index) => isOpen(check.expect[index]!, standing))
-
-/** Everything is mended; what must be true in the end may take its time. */
-function recover(trial: Trial, disturbed: Running): Running {
-  const calm = doNow(trial, { ...disturbed, calmSince: disturbed.world.now }, { type: 'calm/restored' })
-  let running = calm
-  while (!isBroken(running) && mayChange(trial, running)) running = pass(trial, running, running.world.now + LOOK_EVERY)
-  return running
-}
-
-/** One run with these blows, or with none. */
-export function tryOnce(check: CheckFile, beginning: InitialState, blows: Blows): Outcome {
-  const trial: Trial = { check, beginning }
-  const { world, shared } = beginning
-  let plan: Plan = {
-    running: {
-      world,
-      standings: check.expect.map(() => UNTRIED),
-      deeds: [],
-      done: [],
-      acts: [],
-      waiting: [],
-      calmSince: undefined,
-    },
-    left: inOrder([...plannedSteps(check.steps), ...plannedBlows(blows, check)]),
-  }
-  for (let [next, ...left] = plan.left; next !== undefined; [next, ...left] = plan.left) {
-    const running = pass(trial, plan.running, world.now + next.at)
-    plan = isBroken(running) ? { running, left: [] } : happen(trial, { running, left }, next)
-  }
-  const lasted = pass(trial, plan.running, world.now + check.lasts)
-  const { standings, deeds, done, acts, world: last } = isBroken(lasted) ? lasted : recover(trial, lasted)
-  return { standings, done, acts, shared: { ...shared, deeds: [...shared.deeds, ...deeds], until: last.now } }
-}
+/** The run so far, as the site can replay it. */
+export const sharedOf = ({ initial: { shared }, deeds, world }: Run): Shared => ({
+  ...shared,
+  deeds: [...shared.deeds, ...deeds],
+  until: world.now,
+})

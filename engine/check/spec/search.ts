@@ -1,134 +1,135 @@
-/**
- * All runs of a check: first some in which nothing goes wrong, then others in which something does. What breaks an expectation is made as small
- * as it can be.
- */
-import fc from 'fast-check'
-import type { Millis } from '../../std/time.ts'
-import type { CheckFile, Expectation, FaultWish } from './check-file.ts'
-import { comesBetween, victimsOf } from './faults.ts'
-import { type Act, type Blows, type Done, type InitialState, type Outcome, tryOnce } from './run.ts'
+/** All runs of a Check: first without faults in a few clusters, then with faults. It stops at the first failure and shrinks it. */
+import type { Fact } from '../../cluster/fact.ts'
+import type { World } from '../../cluster/world.ts'
+import { listObjects } from '../../etcd/store.ts'
+import { type CheckFile, conditionsOf, type Expectation } from './check-file.ts'
+import { type FaultKind, interruptsWrites } from './faults.ts'
+import { type Plan, plansFor, rangedRules, stepsOf, type Write } from './plans.ts'
+import type { Problem } from './problem.ts'
+import type { Reference } from './references.ts'
+import { type InitialState, type Run, type RunObserver, runOnce, type StepProblem } from './run.ts'
+import { shrink } from './shrink.ts'
 
-export interface Broken {
-  readonly expectation: Expectation
-  readonly seed: number
-  /** How long after the beginning. */
-  readonly at: Millis
-  readonly why: string
-  /** What was done and went wrong before. */
-  readonly done: readonly Done[]
-  readonly shared: Outcome['shared']
-}
-
-export interface Trials {
-  readonly runs: number
-  readonly broken: Broken | undefined
-  /** In how many runs each expectation could have been broken, or was seen. */
-  readonly reached: readonly number[]
-}
-
-export interface TrialTask {
+export interface SearchTask {
   readonly check: CheckFile
-  /** The cluster of a seed with everything in it. */
-  readonly begin: (seed: number) => InitialState
+  /** Undefined if the manifests do not become ready with this seed. */
+  readonly initialState: (seed: number) => InitialState | undefined
   readonly runs: number
   readonly seed: number
   readonly onRun?: (runs: number) => void
 }
 
-/** So many clusters are tried; beyond that, runs differ in what goes wrong. */
-const CLUSTERS = 4
-
-const MOST_SHRINKS = 80
-
-const SHORTEST: Millis = 1000
-
-const blowsOf = ({ kinds, most, longest }: FaultWish, lasts: Millis): fc.Arbitrary<Blows> =>
-  fc.array(
-    fc.record({
-      after: fc.nat(lasts),
-      fault: fc.constantFrom(...kinds),
-      victim: fc.nat(999),
-      lasts: fc.integer({ min: Math.min(SHORTEST, longest), max: longest }),
-    }),
-    { minLength: 1, maxLength: most },
-  )
-
-function brokenIn({ check, begin }: TrialTask, seed: number, { standings, done, shared }: Outcome): Broken | undefined {
-  const index = standings.findIndex(({ broken }) => broken !== undefined)
-  if (index < 0) return undefined
-  const { at, why } = standings[index]!.broken!
-  return { expectation: check.expect[index]!, seed, at: at - begin(seed).world.now, why, done, shared }
-}
-
-export function tryCheck(task: TrialTask): Trials {
-  const { check, begin, runs: wanted, seed: first } = task
-  const reached = check.expect.map(() => 0)
-  let runs = 0
-  const play = (seed: number, blows: Blows): Broken | undefined => {
-    const outcome = tryOnce(check, begin(seed), blows)
-    if (blows.length === 0) aims.push(...aimsAt(task, seed, outcome.acts))
-    for (const [index, { isReached }] of outcome.standings.entries()) if (isReached) reached[index]!++
-    runs++
-    task.onRun?.(runs)
-    return brokenIn(task, seed, outcome)
-  }
-  const seeds = Array.from({ length: Math.min(CLUSTERS, wanted) }, (_none, index) => first + index)
-  const aims: Aim[] = []
-  for (const seed of seeds) {
-    const broken = play(seed, [])
-    if (broken) return { runs, broken, reached }
-  }
-  if (!check.faults || wanted <= CLUSTERS) return { runs, broken: undefined, reached }
-  const left = wanted - seeds.length
-  const aimed = spread(aims, left - (left >> 2))
-  for (const { seed, blows } of aimed) {
-    const broken = play(seed, blows)
-    if (broken) return { runs, broken, reached }
-  }
-  return { ...searched(task, seeds, left - aimed.length, play), runs, reached }
-}
-
-/** Blows of which one knows when they hurt. */
-interface Aim {
+export interface FailedRun {
   readonly seed: number
-  readonly blows: Blows
+  readonly run: Run
 }
 
-/** Each who wrote something in peace is struck right after it, before they can do what comes next. */
-const aimsAt = ({ check, begin }: TrialTask, seed: number, acts: readonly Act[]): readonly Aim[] =>
-  (check.faults?.kinds ?? []).filter(comesBetween).flatMap((fault) => {
-    const victims = victimsOf(begin(seed).world, fault)
-    return acts
-      .filter(({ by }) => victims.includes(by))
-      .map(({ at, by }) => ({ seed, blows: [{ after: at + 1, fault, victim: by, lasts: SHORTEST }] }))
-  })
+/** What the runs have shown. The search fills it in. */
+export interface SearchResult {
+  runs: number
+  failure?: FailedRun
+  /** A seed with which the manifests did not become ready. */
+  unreadySeed?: number
+  /** The first run with a command that did not finish or is not modelled. */
+  incomplete?: FailedRun & { readonly problem: StepProblem }
+  readonly reached: Set<Expectation>
+  readonly unmodelled: Map<Expectation, Problem>
+  readonly unmatched: Set<Reference>
+  readonly injected: Set<FaultKind>
+}
 
-/** At most so many, from everywhere among them. */
-const spread = <T>(all: readonly T[], most: number): readonly T[] =>
-  all.length <= most
-    ? all
-    : Array.from({ length: most }, (_none, index) => all[Math.floor((index * all.length) / most)]!)
+/** The number of seeds that are tried. Further runs differ in their faults. */
+const MAX_SEEDS = 4
 
-type Play = (seed: number, blows: Blows) => Broken | undefined
+/** A step that failed, or a fault step without a target. */
+export const stepError = ({ problems }: Run): StepProblem | undefined =>
+  problems.find(({ kind }) => kind === 'failed' || kind === 'no target')
 
-function searched(
-  { check, seed }: TrialTask,
-  seeds: readonly number[],
-  runs: number,
-  play: Play,
-): Pick<Trials, 'broken'> {
-  let smallest: Broken | undefined
-  let shrinksLeft = MOST_SHRINKS
-  const holds = (of: number, blows: Blows): boolean => {
-    if (smallest && shrinksLeft-- <= 0) return true
-    const broken = play(of, blows)
-    smallest = broken ?? smallest
-    return broken === undefined
+/** The violation of a run, unless it may be due to something that the simulation left out. */
+export function trustedViolation({ violation, problems }: Run): Run['violation'] {
+  const isDistorted = problems.some(({ kind }) => kind === 'unmodelled' || kind === 'blocked')
+  return isDistorted || violation?.monitor.unmodelled ? undefined : violation
+}
+
+/** Equal for two runs of a Check that fail in the same way, and undefined for a run that does not fail. */
+export const failureKey = (run: Run): string | undefined =>
+  (stepError(run)?.path ?? trustedViolation(run)?.monitor.expectation.path)?.join('.')
+
+function writerOf({ server }: World, fact: Fact): string | undefined {
+  if (fact.type !== 'process/woke') return 'client' in fact ? fact.client : 'from' in fact ? fact.from : undefined
+  const pod = listObjects(server.store, 'pods').find(({ metadata }) => metadata.uid === fact.pod)
+  return pod && `${pod.metadata.namespace}/${pod.metadata.name}`
+}
+
+function record(result: SearchResult, seed: number, run: Run): void {
+  const problem = run.problems.find(({ kind }) => kind !== 'failed' && kind !== 'no target')
+  if (problem) result.incomplete ??= { seed, run, problem }
+  for (const step of run.injected) if ('fault' in step) result.injected.add(step.fault)
+  for (const { expectation, isReached, unmodelled } of run.monitors) {
+    if (isReached) result.reached.add(expectation)
+    if (unmodelled) result.unmodelled.set(expectation, unmodelled)
   }
-  const details = fc.check(fc.property(fc.constantFrom(...seeds), blowsOf(check.faults!, check.lasts), holds), {
-    numRuns: runs,
-    seed,
-  })
-  if (details.failed && !details.counterexample) throw details.errorInstance
-  return { broken: smallest }
+}
+
+function execute(task: SearchTask, result: SearchResult, plan: Plan, writes?: Write[]): Run {
+  const initial = task.initialState(plan.seed)!
+  const match = (world: World) => {
+    for (const reference of result.unmatched)
+      if (reference.matches({ ...initial, world })) result.unmatched.delete(reference)
+  }
+  const onFact: RunObserver['onFact'] = (before, after, fact) => {
+    if (before.server.store === after.server.store) return
+    if (before.server.store.collections !== after.server.store.collections) match(after)
+    const writer = writes && before.server.store.revision !== after.server.store.revision && writerOf(after, fact)
+    if (writer) writes.push({ seed: plan.seed, at: after.now - initial.world.now, writer })
+  }
+  match(initial.world)
+  const run = runOnce(task.check, initial, stepsOf(task.check, plan), { onFact })
+  record(result, plan.seed, run)
+  result.runs++
+  task.onRun?.(result.runs)
+  return run
+}
+
+function shrunk(task: SearchTask, result: SearchResult, plan: Plan, first: Run): SearchResult {
+  const fails = (candidate: Plan): boolean => failureKey(execute(task, result, candidate)) === failureKey(first)
+  const smallest = shrink(plan, rangedRules(first.initial), task.check.faults?.minInterval ?? 0, fails)
+  const run = smallest === plan ? first : runOnce(task.check, first.initial, stepsOf(task.check, smallest))
+  return { ...result, failure: { seed: plan.seed, run } }
+}
+
+const lacksTarget = (run: Run): boolean => stepError(run)?.kind === 'no target'
+
+const emptyResult = ({ expect }: CheckFile): SearchResult => ({
+  runs: 0,
+  reached: new Set(),
+  unmodelled: new Map(),
+  unmatched: new Set(expect.flatMap(conditionsOf).flatMap(({ references }) => references)),
+  injected: new Set(),
+})
+
+/** A Pod that a step names exists with one seed only, so a missing target is an error only if it is missing with every seed. */
+export function search(task: SearchTask): SearchResult {
+  const { check, runs } = task
+  const kinds = check.faults?.kinds ?? []
+  const result = emptyResult(check)
+  const seeds: number[] = []
+  const writes: Write[] = []
+  let withoutTarget: FailedRun | undefined
+  const seedCount = Math.max(1, Math.min(MAX_SEEDS, runs - kinds.length))
+  for (const seed of Array.from({ length: seedCount }, (_none, index) => task.seed + index)) {
+    if (!task.initialState(seed)) return { ...result, unreadySeed: seed }
+    const plan = { seed, faults: [], startups: {} }
+    const run = execute(task, result, plan, kinds.some(interruptsWrites) ? writes : undefined)
+    if (lacksTarget(run)) withoutTarget ??= { seed, run }
+    else if (failureKey(run)) return shrunk(task, result, plan, run)
+    else seeds.push(seed)
+  }
+  if (seeds.length === 0) return { ...result, failure: withoutTarget! }
+  const space = { check, seeds, writes, initialState: (seed: number) => task.initialState(seed)! }
+  for (const plan of plansFor(space, runs - result.runs)) {
+    const run = execute(task, result, plan)
+    if (failureKey(run) && !lacksTarget(run)) return shrunk(task, result, plan, run)
+  }
+  return result
 }

@@ -1,52 +1,225 @@
 /**
- * Requests that somebody could make at this instant, over the wires and rules of the cluster. Each is another connection, so that sooner or
- * later one is sent to the endpoint that is gone.
+ * Connections from nodes or Pods to a destination, traced through the routes, proxy rules and NetworkPolicies of the cluster.
+ * Each client tries every endpoint that its proxy could choose, so the result does not depend on chance.
  */
-import type { Pod } from '../../api/types.generated.ts'
-import { findAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
-import type { World } from '../../cluster/world.ts'
-import { listObjects } from '../../etcd/store.ts'
+import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
+import { findAddress, isAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
+import { cohortOf, type World } from '../../cluster/world.ts'
+import { collectionOf, getObject, listObjects } from '../../etcd/store.ts'
+import { podLink } from '../../machine/network/machine-network.ts'
+import type { Machines } from '../../machine/network/machines.ts'
 import type { Place } from '../../machine/network/packet.ts'
-import { connect } from '../../machine/network/trace.ts'
-import { hasSorted, sortedKeys } from '../../std/sorted.ts'
-import { addressOf } from '../reach.ts'
+import { type Connection, connect } from '../../machine/network/trace.ts'
+import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 
-interface Destination {
+const SLICES = 'endpointslices.discovery.k8s.io'
+
+export interface Destination {
   readonly host: string
   readonly port: number
 }
 
-/** `web:80`, `web.shop:80`, `10.96.0.1:443`; port 80 when none is said. */
-function destinationOf(text: string): Destination {
+/** `web:80`, `web.shop:80` or `10.96.0.1:443`. The default port is 80. */
+export function parseDestination(text: string): Destination {
   const [host = '', port = '80'] = text.split(':')
   return { host, port: Number(port) }
 }
 
-const isAnswered = (world: World, from: Place, address: string, port: number): boolean =>
-  connect(machinesOf(world), from, address, port, 'tcp', { attempt: world.happened }).verdict.outcome === 'answered'
-
-const isUp = ({ faults }: World, machine: string): boolean => !hasSorted(faults.down, machine)
-
-/** Whether every node that has power gets an answer from a Service (one in the namespace `default`, when none is said) or an address. */
-export function answers(world: World, destination: string): boolean {
-  const { host, port } = destinationOf(destination)
-  const address = addressOf(world, 'default', host)
-  const nodes = sortedKeys(world.machines).filter((name) => isUp(world, name))
-  return address !== undefined && nodes.every((node) => isAnswered(world, { of: 'machine', node }, address, port))
+interface NamedService {
+  readonly service: Service
+  /** For `db-0.db`: the Pod behind a headless Service. */
+  readonly hostname?: string
 }
 
-/** Whether these Pods, of which there must be one, find the name and get an answer. Those on a node without power ask nothing. */
-export function reaches(world: World, isAsking: (pod: Pod) => boolean, destination: string): boolean {
-  const { host, port } = destinationOf(destination)
-  const pods = (listObjects(world.server.store, 'pods') as readonly Pod[]).filter(
-    (pod) => isAsking(pod) && pod.status?.phase === 'Running' && isUp(world, pod.spec.nodeName ?? ''),
+/** The Service that a DNS name refers to for a client in `namespace`. */
+export function serviceNamed(world: World, namespace: string, host: string): NamedService | undefined {
+  const find = (name?: string, where = namespace) =>
+    getObject(world.server.store, 'services', `${where}/${name}`) as Service | undefined
+  const [first = '', second, third] = host.replace(/\.svc(\.cluster(\.local\.?)?)?$/, '').split('.')
+  const [service, parent] = [third === undefined ? find(first, second) : undefined, find(second, third)]
+  if (service) return { service }
+  return parent?.spec.clusterIP === 'None' ? { service: parent, hostname: first } : undefined
+}
+
+export function readyEndpoints(world: World, { service: { metadata }, hostname }: NamedService): readonly string[] {
+  return (listObjects(world.server.store, SLICES, metadata.namespace) as readonly EndpointSlice[])
+    .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name)
+    .flatMap((slice) => slice.endpoints ?? [])
+    .filter((endpoint) => endpoint.conditions?.ready !== false && (!hostname || endpoint.hostname === hostname))
+    .flatMap(({ addresses }) => addresses)
+}
+
+/** The addresses of a host, found without a DNS query. */
+function addressesOf(world: World, namespace: string, host: string): readonly string[] {
+  if (isAddress(host)) return [host]
+  const named = serviceNamed(world, namespace, host)
+  const clusterIP = named?.service.spec.clusterIP
+  if (!clusterIP) return []
+  return clusterIP === 'None' ? readyEndpoints(world, named) : [clusterIP]
+}
+
+export interface Failure {
+  readonly client: string
+  /** The client's error: `Connection refused`. */
+  readonly error: string
+  /** The address that the connection was sent to in the end. */
+  readonly address?: string
+  readonly isDenied?: boolean
+}
+
+export interface Traffic {
+  readonly successes: number
+  readonly failures: readonly Failure[]
+}
+
+/** A proxy tries its endpoints in turn, each with a random draw. This makes it choose each endpoint once. */
+function connectToEachEndpoint(machines: Machines, from: Place, address: string, port: number): readonly Connection[] {
+  const connections: Connection[] = []
+  for (let skipped = 0, draws = 0; draws >= skipped; skipped++) {
+    draws = 0
+    const draw: Machines['draw'] = (purpose, ...keys) =>
+      purpose === 'endpoint' ? Number(draws++ < skipped) : machines.draw(purpose, ...keys)
+    connections.push(connect({ ...machines, draw }, from, address, port))
+  }
+  return connections
+}
+
+interface Client {
+  readonly name: string
+  readonly place: Place
+  readonly addresses: readonly string[]
+  readonly lookupError?: string
+}
+
+const isUp = (world: World, node: string): boolean => !hasSorted(world.faults.down, node)
+
+function nodeClients(world: World, host: string): readonly Client[] {
+  const addresses = addressesOf(world, 'default', host)
+  return sortedKeys(world.machines)
+    .filter((node) => isUp(world, node))
+    .map((node) => ({ name: node, place: { of: 'machine', node }, addresses }))
+}
+
+function hasNetwork(world: World, { metadata, spec, status }: Pod): boolean {
+  const machine = getSorted(world.machines, spec.nodeName ?? '')
+  if (!machine || status?.phase !== 'Running' || !isUp(world, machine.name)) return false
+  return spec.hostNetwork === true || podLink(machine.network, metadata.uid) !== undefined
+}
+
+/** A Pod that cannot resolve a name can still connect to the address, so both are tried. */
+function podClient(world: World, { metadata, spec }: Pod, host: string): Client {
+  const from = { machine: spec.nodeName!, pod: metadata.uid }
+  const client = { name: `Pod ${metadata.name}`, place: placeOfPod(world, from) }
+  const addresses = addressesOf(world, metadata.namespace!, host)
+  const found = findAddress({ ...world, happened: 0 }, from, host)
+  if ('address' in found) return { ...client, addresses: addresses.length > 0 ? addresses : [found.address] }
+  return { ...client, addresses, lookupError: `the DNS lookup of "${host}" ${found.after ? 'times out' : 'fails'}` }
+}
+
+const podClients = (world: World, isClient: (pod: Pod) => boolean, host: string): readonly Client[] =>
+  (listObjects(world.server.store, 'pods') as readonly Pod[])
+    .filter((pod) => isClient(pod) && hasNetwork(world, pod))
+    .map((pod) => podClient(world, pod, host))
+
+function failureOf(client: string, dialled: string, { error = '', hops, turn, verdict }: Connection): Failure {
+  const packets = hops
+    .slice(0, turn)
+    .flatMap((hop) => (hop.hop === 'interface' ? [hop.vxlan?.packet ?? hop.packet] : []))
+  const translated = /--to-destination ([\d.]+)/.exec(
+    hops.flatMap((hop) => (hop.hop === 'rules' ? hop.rules : [])).join(),
   )
-  return (
-    pods.length > 0 &&
-    pods.every((pod) => {
-      const from = { machine: pod.spec.nodeName!, pod: pod.metadata.uid }
-      const found = findAddress(world, from, host)
-      return 'address' in found && isAnswered(world, placeOfPod(world, from), found.address, port)
-    })
-  )
+  const address = translated?.[1] ?? packets.at(-1)?.destination ?? dialled
+  return { client, error: error.toLowerCase(), address, isDenied: verdict.outcome === 'dropped' }
+}
+
+function send(machines: Machines, clients: readonly Client[], port: number): Traffic {
+  let successes = 0
+  const failures: Failure[] = []
+  for (const { name, place, addresses, lookupError } of clients) {
+    if (lookupError || addresses.length === 0)
+      failures.push({ client: name, error: lookupError ?? 'the name has no address' })
+    for (const address of addresses)
+      for (const connection of connectToEachEndpoint(machines, place, address, port)) {
+        if (connection.verdict.outcome === 'answered') successes++
+        else failures.push(failureOf(name, address, connection))
+      }
+  }
+  return { successes, failures }
+}
+
+const POLICIES = 'networkpolicies.networking.k8s.io'
+
+/** What a trace depends on, apart from which processes listen. */
+function routingState(world: World, hasPodClients: boolean): readonly unknown[] {
+  const { store } = world.server
+  const proxies = cohortOf(world, 'kube-proxies').seen
+  const readsPods = hasPodClients || collectionOf(store, POLICIES).objects.size > 0
+  const stored = ['services', SLICES, POLICIES, ...(readsPods ? ['pods', 'namespaces'] : [])]
+  return [
+    world.seed,
+    world.faults,
+    hasPodClients && cohortOf(world, 'coredns').seen.collections,
+    ...stored.map((resource) => collectionOf(store, resource)),
+    ...['services', SLICES, 'nodes'].map((resource) => collectionOf(proxies, resource)),
+    ...sortedValues(world.machines).map(({ network }) => network),
+  ]
+}
+
+export const isSameList = (one: readonly unknown[], other: readonly unknown[]): boolean =>
+  one.length === other.length && one.every((item, index) => item === other[index])
+
+interface Listener {
+  readonly question: Parameters<Machines['listens']>
+  readonly listens: boolean
+}
+
+interface Measurement {
+  readonly routing: readonly unknown[]
+  readonly listeners: readonly Listener[]
+  readonly traffic: Traffic
+}
+
+function measure(world: World, clients: readonly Client[], port: number): Omit<Measurement, 'routing'> {
+  const machines = machinesOf(world)
+  const listeners = new Map<string, Listener>()
+  const listens: Machines['listens'] = (...question) => {
+    const listener = { question, listens: machines.listens(...question) }
+    listeners.set(`${question[2]}:${question[3]}`, listener)
+    return listener.listens
+  }
+  const traffic = send({ ...machines, listens }, clients, port)
+  return { traffic, listeners: [...listeners.values()] }
+}
+
+function haveSameListeners(before: World, world: World, listeners: readonly Listener[]): boolean {
+  const podsAt = ({ machines }: World, place: Place) => place.of !== 'outside' && getSorted(machines, place.node)?.pods
+  const suspects = listeners.filter(({ question: [place] }) => podsAt(before, place) !== podsAt(world, place))
+  const machines = suspects.length > 0 ? machinesOf(world) : undefined
+  return suspects.every(({ question, listens }) => machines!.listens(...question) === listens)
+}
+
+function isCurrent(measurement: Measurement, before: World, world: World, hasPodClients: boolean): boolean {
+  const inputs = ({ machines, faults, cohorts, server }: World) => [machines, faults, cohorts, server.store.collections]
+  if (isSameList(inputs(before), inputs(world))) return true
+  if (!isSameList(measurement.routing, routingState(world, hasPodClients))) return false
+  return haveSameListeners(before, world, measurement.listeners)
+}
+
+/** Returns the same object for as long as nothing changes that could affect the connections. */
+export type Probe = (world: World) => Traffic
+
+/** The clients are the Pods that `isClient` accepts, or without it every node that is up. */
+export function createProbe(destination: string, isClient?: (pod: Pod) => boolean): Probe {
+  const { host, port } = parseDestination(destination)
+  const hasPodClients = isClient !== undefined
+  let measurement: Measurement | undefined
+  let previous: World
+  return (world) => {
+    if (!measurement || (world !== previous && !isCurrent(measurement, previous, world, hasPodClients))) {
+      const clients = isClient ? podClients(world, isClient, host) : nodeClients(world, host)
+      measurement = { ...measure(world, clients, port), routing: routingState(world, hasPodClients) }
+    }
+    previous = world
+    return measurement.traffic
+  }
 }

@@ -1,10 +1,10 @@
-/** A check to be read, changed and tried: the editor, what came of it, and a way into the run in which something was broken. */
+/** The checker page: an editor for manifests and Checks, the results, and a link that replays a counterexample. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { problemsIn, stopTrying, tryChecks } from '../page/checker.ts'
+import { problemsIn, runChecks, stopChecks } from '../page/checker.ts'
 import { linkFor } from '../page/link.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'
 import type { YamlEditor } from '../page/yaml-editor.ts'
-import type { Told, Tried } from '../worker/checker.ts'
+import type { ShownFinding, ShownResult } from '../worker/checker.ts'
 import { pathTo } from './paths.ts'
 
 export interface CheckExample {
@@ -22,127 +22,135 @@ interface Run {
   readonly runs: number
 }
 
-/** An editor for as long as the page is there. */
-function useEditor(text: string, label: string, tryIt: () => void) {
+/** Opens the editor on mount, and disposes of it on unmount. */
+function useEditor(text: string, label: string, start: () => void) {
   const element = useRef<HTMLDivElement>(null)
   const editor = useRef<YamlEditor | undefined>(undefined)
   useEffect(() => {
-    let isGone = false
+    let isUnmounted = false
     void import('../page/yaml-editor.ts').then(({ openYamlEditor }) => {
-      if (isGone) return
-      const host = { label, save: tryIt, changed: () => {}, problems: problemsIn }
+      if (isUnmounted) return
+      const host = { label, save: start, changed: () => {}, problems: problemsIn }
       editor.current = openYamlEditor(element.current!, text, host)
     })
     return () => {
-      isGone = true
+      isUnmounted = true
       editor.current?.dispose()
     }
   }, [])
   return { element, editor }
 }
 
-const Finding = ({ line, says, severity, because }: Told) => (
-  <li class={severity}>
-    <b>{line}</b> {says}
-    {because.length > 0 && <pre>{because.join('\n')}</pre>}
+const Finding = ({ finding, strings }: { readonly finding: ShownFinding; readonly strings: Strings }) => (
+  <li class={finding.severity}>
+    <b>{finding.line}</b> {finding.headline}
+    {finding.details.length > 0 && <pre>{finding.details.join('\n')}</pre>}
+    {finding.fix && (
+      <p class="fix">
+        <strong>{strings.fix}</strong> {finding.fix}
+      </p>
+    )}
   </li>
 )
 
-/** A link is made when it is wanted: it carries the whole run. */
-function SeeIt({
-  tried,
-  words,
-  language,
-}: {
-  readonly tried: Tried
-  readonly words: Strings
+interface ResultProps {
+  readonly result: ShownResult
   readonly language: Language
-}) {
+}
+
+/** The link holds the whole run, and is compressed asynchronously. */
+function ReplayLink({ result: { shared }, language }: ResultProps) {
   const [href, setHref] = useState<string | undefined>(undefined)
-  const { shared } = tried
   useEffect(() => {
     const page = new URL(pathTo(language, 'playground'), location.href).href
     if (shared) void linkFor(shared, page).then(setHref)
   }, [shared])
   return href === undefined ? null : (
     <a class="see-it" href={href} target="_blank" rel="noreferrer">
-      {words.seeIt}
+      {STRINGS[language].seeIt}
     </a>
   )
 }
 
-function Results({
-  tried,
-  words,
-  language,
-}: { readonly tried: readonly Tried[] } & Omit<Parameters<typeof SeeIt>[0], 'tried'>) {
-  if (tried.length === 0) return <p class="quiet">{words.noChecks}</p>
-  return (
-    <>
-      {tried.map((one) => (
-        <section key={one.says}>
-          <h3>{one.says}</h3>
-          <ul class="findings">
-            {one.told.map((told) => (
-              <Finding key={`${told.line} ${told.says}`} {...told} />
-            ))}
-          </ul>
-          <SeeIt tried={one} words={words} language={language} />
-        </section>
-      ))}
-    </>
+const Assumptions = ({ result: { assumptions }, language }: ResultProps) =>
+  assumptions.length === 0 ? null : (
+    <details class="assumptions" open>
+      <summary>{STRINGS[language].assumptions}</summary>
+      <ul>
+        {assumptions.map(({ subject, message }) => (
+          <li key={`${subject} ${message}`}>
+            <code>{subject}</code> {message}
+          </li>
+        ))}
+      </ul>
+    </details>
   )
-}
+
+const Result = ({ result, language }: ResultProps) => (
+  <section>
+    <h3>{result.summary}</h3>
+    <ul class="findings">
+      {result.findings.map((finding) => (
+        <Finding key={`${finding.line} ${finding.headline}`} finding={finding} strings={STRINGS[language]} />
+      ))}
+    </ul>
+    <ReplayLink result={result} language={language} />
+    <Assumptions result={result} language={language} />
+  </section>
+)
 
 export function Checker({ language, examples }: Props) {
-  const words = STRINGS[language]
+  const strings = STRINGS[language]
   const [run, setRun] = useState<Run | undefined>(undefined)
-  const [tried, setTried] = useState<readonly Tried[] | undefined>(undefined)
-  const tryIt = () => {
+  const [results, setResults] = useState<readonly ShownResult[] | undefined>(undefined)
+  const start = () => {
     const text = editor.current?.text()
     if (text === undefined) return
-    setTried(undefined)
+    setResults(undefined)
     setRun({ done: 0, runs: 0 })
-    const onEnd = (all: readonly Tried[]) => {
+    const onEnd = (all: readonly ShownResult[]) => {
       setRun(undefined)
-      setTried(all)
+      setResults(all)
     }
-    tryChecks(text, { onRun: (done, runs) => setRun({ done, runs }), onEnd })
+    runChecks(text, { onRun: (done, runs) => setRun({ done, runs }), onEnd })
   }
-  const { element, editor } = useEditor(examples[0]!.text, words.check, tryIt)
+  const { element, editor } = useEditor(examples[0]!.text, strings.check, start)
   const stop = () => {
-    stopTrying()
+    stopChecks()
     setRun(undefined)
   }
   const choose = (event: Event) => {
     const { value } = event.currentTarget as HTMLSelectElement
     stop()
-    setTried(undefined)
+    setResults(undefined)
     editor.current?.setText(examples.find(({ name }) => name === value)!.text)
   }
   return (
     <div class="checker not-content">
       <div class="checker-bar">
         <label>
-          {words.example}{' '}
+          {strings.example}{' '}
           <select onChange={choose}>
             {examples.map(({ name }) => (
               <option key={name}>{name}</option>
             ))}
           </select>
         </label>
-        <button type="button" class="main" onClick={run ? stop : tryIt}>
-          {run ? words.stop : words.tryIt}
+        <button type="button" class="main" onClick={run ? stop : start}>
+          {run ? strings.stop : strings.tryIt}
         </button>
       </div>
       <div class="editor" ref={element} />
       <div class="results" aria-live="polite">
         {run && (
-          <p class="quiet">{words.trying.replace('{done}', String(run.done)).replace('{runs}', String(run.runs))}</p>
+          <p class="quiet">{strings.trying.replace('{done}', String(run.done)).replace('{runs}', String(run.runs))}</p>
         )}
-        {run && <progress value={run.done} max={Math.max(run.runs, run.done, 1)} aria-label={words.tryIt} />}
-        {!run && !tried && <p class="quiet">{words.notTried}</p>}
-        {tried && <Results tried={tried} words={words} language={language} />}
+        {run && <progress value={run.done} max={Math.max(run.runs, run.done, 1)} aria-label={strings.tryIt} />}
+        {!run && !results && <p class="quiet">{strings.notTried}</p>}
+        {results?.length === 0 && <p class="quiet">{strings.noChecks}</p>}
+        {results?.map((result) => (
+          <Result key={result.summary} result={result} language={language} />
+        ))}
       </div>
     </div>
   )

@@ -1,8 +1,8 @@
-/** The page's end of the wire to the worker that tries checks. A search is ended by ending its worker; the next question starts another. */
-import type { CheckerNews, CheckerOrder, Tried } from '../worker/checker.ts'
+/** The page's client for the worker that runs Checks. Stopping a search terminates the worker, and the next request starts a new one. */
+import type { CheckerRequest, CheckerResponse, CheckerTask, ShownResult } from '../worker/checker.ts'
 import type { FileProblem } from '../worker/problems.ts'
 
-type Listener = (news: CheckerNews) => void
+type Listener = (response: CheckerResponse) => void
 
 let worker: Worker | undefined
 let nextId = 1
@@ -10,35 +10,35 @@ const listeners = new Map<number, Listener>()
 
 function start(): Worker {
   const started = new Worker(new URL('../worker/checker.ts', import.meta.url), { type: 'module' })
-  started.onmessage = ({ data }: MessageEvent<CheckerNews>) => listeners.get(data.id)?.(data)
+  started.onmessage = ({ data }: MessageEvent<CheckerResponse>) => listeners.get(data.id)?.(data)
   return started
 }
 
-function send(order: { readonly read: string } | { readonly try: string }, listener: Listener): void {
+function send(task: CheckerTask, listener: Listener): void {
   worker ??= start()
   const id = nextId++
-  listeners.set(id, (news) => {
-    if (!('done' in news)) listeners.delete(id)
-    listener(news)
+  listeners.set(id, (response) => {
+    if (!('done' in response)) listeners.delete(id)
+    listener(response)
   })
-  worker.postMessage({ id, ...order } satisfies CheckerOrder)
+  worker.postMessage({ id, ...task } satisfies CheckerRequest)
 }
 
 export const problemsIn = (text: string): Promise<readonly FileProblem[]> =>
-  new Promise((resolve) => send({ read: text }, (news) => 'problems' in news && resolve(news.problems)))
+  new Promise((resolve) => send({ validate: text }, (response) => 'problems' in response && resolve(response.problems)))
 
-interface Trying {
+interface Callbacks {
   readonly onRun: (done: number, runs: number) => void
-  readonly onEnd: (tried: readonly Tried[]) => void
+  readonly onEnd: (results: readonly ShownResult[]) => void
 }
 
-export const tryChecks = (text: string, { onRun, onEnd }: Trying): void =>
-  send({ try: text }, (news) => {
-    if ('done' in news) onRun(news.done, news.runs)
-    if ('tried' in news) onEnd(news.tried)
+export const runChecks = (text: string, { onRun, onEnd }: Callbacks): void =>
+  send({ run: text }, (response) => {
+    if ('done' in response) onRun(response.done, response.runs)
+    if ('results' in response) onEnd(response.results)
   })
 
-export function stopTrying(): void {
+export function stopChecks(): void {
   worker?.terminate()
   worker = undefined
   listeners.clear()

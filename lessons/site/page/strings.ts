@@ -153,13 +153,14 @@ const EN = {
   tooLarge: '{size} MB are too much. A file can have 3 MB, which is also all that an API server takes at once.',
   check: 'Check',
   example: 'Example',
-  tryIt: 'Try it',
+  tryIt: 'Run the check',
   stop: 'Stop',
   trying: '{done} of {runs} runs…',
-  notTried:
-    'Try it: the cluster runs in your browser, again and again, and something goes wrong each time in another way.',
+  notTried: 'Run the check to simulate the cluster in your browser, with different faults in each run.',
   noChecks: 'There are no manifests here.',
-  seeIt: 'See the run',
+  seeIt: 'Replay the run',
+  fix: 'Fix:',
+  assumptions: 'Assumptions',
 } as const
 
 export type Sentence = keyof typeof EN
@@ -314,12 +315,14 @@ const ZH_CN: Strings = {
   tooLarge: '有 {size} MB，太大了。文件最大 3 MB，API 服务器一次也只收这么多。',
   check: '检查',
   example: '示例',
-  tryIt: '试一试',
+  tryIt: '运行检查',
   stop: '停止',
   trying: '第 {done} 次，共 {runs} 次…',
-  notTried: '试一试：集群会在你的浏览器里一遍遍运行，每次都以不同的方式出问题。',
+  notTried: '运行检查：浏览器会多次模拟集群，每次注入不同的故障。',
   noChecks: '这里没有清单。',
-  seeIt: '查看这次运行',
+  seeIt: '回放这次运行',
+  fix: '修复建议：',
+  assumptions: '假设',
 }
 
 export const STRINGS: Readonly<Record<Language, Strings>> = { en: EN, 'zh-cn': ZH_CN }

@@ -1,83 +1,110 @@
-/**
- * Tries checks, away from the page, which goes on drawing. Whoever has seen enough ends the worker: nothing in it is anybody's work.
- */
-
+/** The worker that runs Checks, so that the page stays responsive. It keeps no state: the page stops a search by terminating it. */
 import { checkManifests } from '../../../engine/check/check-manifests.ts'
-import { type Finding, headline, placeText } from '../../../engine/check/manifests/finding.ts'
+import type { Assumption } from '../../../engine/check/manifests/assumption.ts'
+import { type Finding, headline } from '../../../engine/check/manifests/finding.ts'
 import { type Manifest, readManifests } from '../../../engine/check/manifests/manifest.ts'
-import { isCheck, readCheckFile } from '../../../engine/check/spec/check-file.ts'
-import { type CheckResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
+import { type CheckFile, isCheck, readCheckFile } from '../../../engine/check/spec/check-file.ts'
+import { withoutChecks } from '../../../engine/check/spec/inputs.ts'
+import { summarizeCheck } from '../../../engine/check/spec/result.ts'
 import { runCheck } from '../../../engine/check/spec/run-check.ts'
 import type { Shared } from '../../../engine/cluster/history.ts'
 import '../../../engine/parts/index.ts'
 import type { FileProblem } from './problems.ts'
 
-export type CheckerOrder =
-  /** Is it written as a check is? */
-  { readonly id: number; readonly read: string } | { readonly id: number; readonly try: string }
+/** `validate` only reads the text, for the editor. `run` simulates it. */
+export type CheckerTask = { readonly validate: string } | { readonly run: string }
 
-/** What a finding says; where it stands can be jumped to. */
-export interface Told extends FileProblem {
-  readonly severity: Finding['severity']
-  readonly because: readonly string[]
+export type CheckerRequest = CheckerTask & { readonly id: number }
+
+export interface ShownFinding extends Pick<Finding, 'severity' | 'fix'> {
+  readonly line: number
+  readonly headline: string
+  readonly details: readonly string[]
 }
 
-export interface Tried {
-  readonly says: string
-  readonly told: readonly Told[]
+export interface ShownResult {
+  readonly summary: string
+  readonly findings: readonly ShownFinding[]
+  readonly assumptions: readonly Assumption[]
   readonly shared?: Shared
 }
 
-export type CheckerNews =
-  | { readonly id: number; readonly problems: readonly FileProblem[] }
-  | { readonly id: number; readonly done: number; readonly runs: number }
-  | { readonly id: number; readonly tried: readonly Tried[] }
+export type CheckerResponse = { readonly id: number } & (
+  | { readonly problems: readonly FileProblem[] }
+  | { readonly done: number; readonly runs: number }
+  | { readonly results: readonly ShownResult[] }
+)
 
 const FILE = 'check.yaml'
 const SEED = 1
 
-const toldOf = (finding: Finding): Told => ({
+const shownFinding = (finding: Finding): ShownFinding => ({
   line: finding.place.line,
-  says: headline(finding),
+  headline: headline(finding),
   severity: finding.severity,
-  because: finding.because ?? [],
+  details: finding.because ?? [],
+  ...(finding.fix && { fix: finding.fix }),
 })
 
-const isMeant = ({ object }: Manifest): boolean => isCheck(object)
+interface Result {
+  readonly findings: readonly Finding[]
+  readonly assumptions?: readonly Assumption[]
+  readonly shared?: Shared
+}
+
+const shown = (summary: string, { findings, assumptions = [], shared }: Result): ShownResult => ({
+  summary,
+  findings: findings.map(shownFinding),
+  assumptions,
+  ...(shared && { shared }),
+})
+
+const checksIn = (manifests: readonly Manifest[]): readonly Manifest[] =>
+  manifests.filter(({ object }) => isCheck(object))
 
 function problemsIn(text: string): readonly FileProblem[] {
   const { manifests, findings } = readManifests(text, FILE)
-  const ofChecks = manifests.filter(isMeant).flatMap(({ object, placeOf }) => {
-    const read = readCheckFile(object)
-    return 'length' in read ? read.map(({ path, says }) => ({ line: placeOf(path).line, says })) : []
+  const ofChecks = checksIn(manifests).flatMap(({ object, placeOf }) => {
+    const { errors, warnings } = readCheckFile(object)
+    return [...errors, ...warnings].map(({ path, message, fix = '' }) => ({
+      line: placeOf(path).line,
+      says: `${message}. ${fix}`.trim(),
+    }))
   })
   return [...findings.map(({ place, message }) => ({ line: place.line, says: message })), ...ofChecks]
 }
 
-const triedOf = (tried: CheckResult): Tried => ({
-  says: summarizeCheck(tried),
-  told: tried.findings.map(toldOf),
-  ...(tried.shared && { shared: tried.shared }),
+/** The page has no other files. */
+const unreadableManifests = ({ placeOf }: Manifest): Finding => ({
+  severity: 'error',
+  place: placeOf(['spec', 'manifests']),
+  message: 'spec.manifests: this page cannot read files',
+  fix: 'Remove the field, and paste the manifests below the Check after a line with "---".',
 })
 
-function plainlyTried(manifests: readonly Manifest[]): Tried {
-  const { says, findings } = checkManifests(manifests, SEED)
-  return { says, told: findings.map(toldOf) }
-}
-
-function tryAll(text: string, onRun: (done: number, runs: number) => void): readonly Tried[] {
+function runAll(text: string, onRun: (done: number, runs: number) => void): readonly ShownResult[] {
   const { manifests, findings } = readManifests(text, FILE)
-  const checks = manifests.filter(isMeant)
-  const luggage = { manifests: manifests.filter((one) => !isMeant(one)), files: {}, findings: [] }
-  if (findings.length > 0) return [{ says: placeText(findings[0]!.place), told: findings.map(toldOf) }]
-  if (checks.length === 0 && manifests.length > 0) return [plainlyTried(manifests)]
-  return checks.map((manifest) => triedOf(runCheck({ manifest, inputsOf: () => luggage, seed: SEED, onRun })))
+  const checks = checksIn(manifests)
+  if (findings.length > 0) return [shown(`${FILE} was not checked`, { findings })]
+  if (checks.length === 0 && manifests.length > 0) {
+    const result = checkManifests(manifests, SEED)
+    return [shown(result.says, result)]
+  }
+  return checks.map((manifest) => {
+    const inputsOf = (check: CheckFile) => ({
+      manifests: withoutChecks(manifests),
+      files: {},
+      findings: check.manifests.length > 0 ? [unreadableManifests(manifest)] : [],
+    })
+    const result = runCheck({ manifest, inputsOf, seed: SEED, onRun })
+    return shown(summarizeCheck(result), result)
+  })
 }
 
-const say = (news: CheckerNews): void => self.postMessage(news)
+const respond = (response: CheckerResponse): void => self.postMessage(response)
 
-self.onmessage = ({ data }: MessageEvent<CheckerOrder>) => {
+self.onmessage = ({ data }: MessageEvent<CheckerRequest>) => {
   const { id } = data
-  if ('read' in data) say({ id, problems: problemsIn(data.read) })
-  else say({ id, tried: tryAll(data.try, (done, runs) => say({ id, done, runs })) })
+  if ('validate' in data) respond({ id, problems: problemsIn(data.validate) })
+  else respond({ id, results: runAll(data.run, (done, runs) => respond({ id, done, runs })) })
 }

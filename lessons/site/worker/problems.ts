@@ -60,11 +60,10 @@ function pathIn(message: string): string {
 
 /** A check is read by whoever tries it, and by no API server. */
 function checkProblems(part: YamlPart, check: TreeMap): readonly FileProblem[] {
-  const read = checks().readCheckFile(check)
-  if (!('length' in read)) return []
-  return read.map(({ path, says }) => {
+  const { errors, warnings } = checks().readCheckFile(check)
+  return [...errors, ...warnings].map(({ path, message, fix = '' }) => {
     const place = path.map((step) => (/^\d+$/.test(step) ? `[${step}]` : step)).join('.')
-    return { line: lineOf(part, place), says }
+    return { line: lineOf(part, place), says: `${message}. ${fix}`.trim() }
   })
 }
 

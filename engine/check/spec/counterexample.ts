@@ -1,0 +1,110 @@
+/** Turns a failed run into steps that reproduce it, and replays those for the timeline and the length of the outage. */
+import type { Shared } from '../../cluster/history.ts'
+import { formatDuration } from '../../std/duration.ts'
+import { type Millis, minutes } from '../../std/time.ts'
+import { type CheckFile, conditionsOf, durationOf, type Step } from './check-file.ts'
+import { hasDuration } from './faults.ts'
+import { isGoodState } from './monitor.ts'
+import type { Counterexample } from './result.ts'
+import { continueRun, mergeSteps, type Run, runOnce, sharedOf, type Violation } from './run.ts'
+import { type FailedRun, failureKey } from './search.ts'
+import { causalEntries, type RecordedEntry, recorder, timelineLines } from './timeline.ts'
+
+/** How long a run is continued to see the outage end. */
+const MAX_OUTAGE: Millis = minutes(15)
+
+const isPlain = (text: string): boolean =>
+  /^[a-z]([\w./= -]*\w)?$/i.test(text) && !/^(y|n|yes|no|on|off|true|false|null)$/i.test(text)
+
+const scalar = (text: string): string => (isPlain(text) ? text : JSON.stringify(text))
+
+function actionText(step: Step): string {
+  if ('run' in step) return `run: ${JSON.stringify(step.run)}`
+  if ('image' in step) return `image: ${scalar(step.image)}, startup: ${formatDuration(step.startup)}`
+  const duration = hasDuration(step.fault) ? `, duration: ${formatDuration(step.duration)}` : ''
+  return `fault: ${step.fault}, target: ${scalar(step.target)}${duration}`
+}
+
+export const stepsText = (steps: readonly Step[]): readonly string[] =>
+  steps.map((step, index) => {
+    const after = `after: ${formatDuration(step.at - (steps[index - 1]?.at ?? 0))}`
+    const name = step.name === undefined ? [] : [`name: ${scalar(step.name)}`]
+    return `{${[after, ...name, actionText(step), ...(step.mayFail ? ['mayFail: true'] : [])].join(', ')}}`
+  })
+
+/** The Check's own steps and those that the search added. */
+export const allStepsOf = ({ check, injected }: Run): readonly Step[] => mergeSteps(check.steps, injected)
+
+interface Replay {
+  readonly run: Run
+  readonly entries: readonly RecordedEntry[]
+}
+
+function replay(check: CheckFile, { initial }: Run): Replay {
+  const entries: RecordedEntry[] = []
+  return { run: runOnce(check, initial, [], recorder(entries, initial.world.now)), entries }
+}
+
+function outageOf(run: Run, { monitor: { expectation }, snapshot }: Violation): Counterexample['outage'] {
+  if (expectation.is === 'converges') return undefined
+  const hasEnded = continueRun(run, MAX_OUTAGE, (state) => isGoodState(expectation, state))
+  return { duration: run.world.now - snapshot.world.now, hasEnded }
+}
+
+function timelineOf({ run: { initial, violation }, entries }: Replay): Counterexample['timeline'] {
+  const { monitor, problem, snapshot } = violation!
+  const subjects = conditionsOf(monitor.expectation).flatMap((one) => [
+    ...one.subjects(initial),
+    ...one.subjects(snapshot),
+  ])
+  const causes = causalEntries(entries, monitor.changed ? [monitor.changed] : subjects, snapshot.world)
+  const at = snapshot.world.now - initial.world.now
+  return [...causes, { at, actor: 'violation', message: problem.message, isViolation: true }]
+}
+
+export interface Reproduced {
+  readonly counterexample: Counterexample
+  readonly violation: Violation
+  readonly shared: Shared
+}
+
+/** More steps lengthen the default duration of a run, which can move a deadline. Only then is the duration part of the result. */
+export function reproduce({ seed, run: found }: FailedRun): Reproduced {
+  const check = { ...found.check, steps: allStepsOf(found), faults: undefined }
+  const duration = durationOf(found.check)
+  const withSteps = replay(check, found)
+  const isReproduced = withSteps.run.violation !== undefined && failureKey(withSteps.run) === failureKey(found)
+  const replayed = isReproduced ? withSteps : replay({ ...check, duration }, found)
+  const { run } = replayed
+  const [violation, shared, timeline] = [run.violation!, sharedOf(run), timelineOf(replayed)]
+  const outage = outageOf(run, violation)
+  const counterexample = { seed, at: timeline.at(-1)!.at, steps: stepsText(check.steps), timeline }
+  return {
+    violation,
+    shared,
+    counterexample: { ...counterexample, ...(!isReproduced && { duration }), ...(outage && { outage }) },
+  }
+}
+
+export function reproductionLines(seed: number, steps: readonly string[], duration?: Millis): readonly string[] {
+  const how = `Reproduce it with --seed ${seed}${duration === undefined ? '' : `, \`duration: ${formatDuration(duration)}\``}`
+  return steps.length === 0 ? [`${how}.`] : [`${how} and these steps:`, ...steps.map((step) => `  - ${step}`)]
+}
+
+function outageLine({ duration, hasEnded }: NonNullable<Counterexample['outage']>, hasDeadline: boolean): string {
+  const time = formatDuration(duration)
+  if (hasDeadline)
+    return hasEnded ? `The condition became true ${time} later.` : `The condition was still false ${time} later.`
+  return hasEnded ? `The outage lasted ${time}.` : `The outage had not ended ${time} later.`
+}
+
+export function counterexampleLines({ counterexample, violation }: Reproduced): readonly string[] {
+  const { seed, steps, duration, timeline, outage } = counterexample
+  return [
+    'Timeline, from when the manifests were ready:',
+    ...timelineLines(timeline),
+    ...(violation.problem.details ?? []),
+    ...(outage ? [outageLine(outage, 'within' in violation.monitor.expectation)] : []),
+    ...reproductionLines(seed, steps, duration),
+  ]
+}

@@ -1,0 +1,59 @@
+/** Explains why connections fail, and what would prevent it. */
+import type { Pod } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import { listObjects } from '../../etcd/store.ts'
+import { podAt } from '../../machine/network/machine-network.ts'
+import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
+import { nameOf } from './objects.ts'
+import type { Problem } from './problem.ts'
+import type { Failure, Traffic } from './traffic.ts'
+
+export const UNAVOIDABLE =
+  'No manifest prevents this: an endpoint keeps receiving connections until Kubernetes notices the failure. Clients must retry. To bound the outage, expect `when: "!answers(…)"` with `then: answers(…)` and `within`.'
+
+const PRE_STOP =
+  'Add a preStop hook, such as `lifecycle: {preStop: {sleep: {seconds: 5}}}`, so that the container keeps serving until every node has removed the endpoint.'
+
+const READINESS_PROBE = 'Add a readinessProbe, so that the Pod receives traffic only when it listens.'
+
+function podWithAddress(world: World, address: string): Pod | undefined {
+  const pods = listObjects(world.server.store, 'pods') as readonly Pod[]
+  const onNodes = sortedValues(world.machines).flatMap(({ network, pods: running }) => {
+    const link = podAt(network, address)
+    return (link && getSorted(running, link.uid)?.pod) ?? []
+  })
+  return pods.find(({ status }) => status?.podIP === address) ?? onNodes[0]
+}
+
+function diagnosePod(world: World, pod: Pod, { error }: Failure): Problem {
+  const { metadata, spec, status } = pod
+  const to = (state: string) => `it is sent to ${nameOf(pod)}, ${state}`
+  if (hasSorted(world.faults.down, spec.nodeName ?? ''))
+    return { message: to(`whose node ${spec.nodeName} is down`), fix: UNAVOIDABLE }
+  if (metadata.deletionTimestamp) return { message: to('which has shut down but is still an endpoint'), fix: PRE_STOP }
+  if (world.faults.cut.size > 0 && !error.includes('refused'))
+    return { message: to('on the other side of the network partition'), fix: UNAVOIDABLE }
+  const isNew = status?.containerStatuses?.every(({ restartCount }) => restartCount === 0)
+  const lacksProbe = isNew && spec.containers.every(({ readinessProbe }) => !readinessProbe)
+  return { message: to('which is not listening'), ...(lacksProbe && { fix: READINESS_PROBE }) }
+}
+
+function diagnose(world: World, failure: Failure): Problem | undefined {
+  if (failure.address === undefined) return undefined
+  const pod = podWithAddress(world, failure.address)
+  if (failure.isDenied) return pod && { message: `a NetworkPolicy denies the connection to ${nameOf(pod)}` }
+  if (pod) return diagnosePod(world, pod, failure)
+  const isService = listObjects(world.server.store, 'services').some(
+    (service) => (service as { readonly spec?: { readonly clusterIP?: string } }).spec?.clusterIP === failure.address,
+  )
+  if (isService) return { message: 'the Service has no ready endpoint for this port' }
+  return { message: `it is sent to ${failure.address}, whose Pod no longer exists` }
+}
+
+export function explainTraffic(world: World, destination: string, { successes, failures }: Traffic): Problem {
+  const [failure] = failures
+  if (!failure) return { message: successes > 0 ? `${destination} accepts connections` : 'no client Pod is running' }
+  const cause = diagnose(world, failure)
+  const message = `a connection from ${failure.client} to ${destination} fails (${failure.error})`
+  return cause ? { ...cause, message: `${message}: ${cause.message}` } : { message }
+}

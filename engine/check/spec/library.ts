@@ -1,0 +1,194 @@
+/** The variables and functions that conditions have in addition to those of Kubernetes' CEL. */
+import { FUNCTIONS } from '../../api/expressions/language.ts'
+import { type KubeObject, keyOf } from '../../api/object.ts'
+import type { ServedKind } from '../../api/schema.ts'
+import { allServed, resourceNameOf, servedKind } from '../../api/schema-table.ts'
+import { matchesLabels } from '../../api/selector.ts'
+import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import { type Functions, functionsOf, type Table } from '../../std/cel/functions.ts'
+import { failed, isList, isMap, jsonOfValue, type Value, valueOfJson } from '../../std/cel/values.ts'
+import {
+  allReady,
+  allWorkloads,
+  nameOf,
+  pendingRollout,
+  readinessOf,
+  type Snapshot,
+  visibleObjects,
+  workloadsNamed,
+} from './objects.ts'
+import type { Problem } from './problem.ts'
+import { createProbe, type Probe, type Traffic } from './traffic.ts'
+
+/** The first kind with a name wins, so `events` are those of the core group. */
+export const kindNamed = (name: string): ServedKind | undefined =>
+  allServed().find(({ plural, verbs }) => plural === name && verbs.includes('list'))
+
+const values = new WeakMap<KubeObject, Value>()
+const originals = new WeakMap<object, KubeObject>()
+
+function celValueOf(object: KubeObject): Value {
+  const known = values.get(object)
+  if (known !== undefined) return known
+  const value = valueOfJson(object)
+  values.set(object, value)
+  originals.set(value as object, object)
+  return value
+}
+
+const listOf = (world: World, resource: string): readonly Value[] => visibleObjects(world, resource).map(celValueOf)
+
+/** The API object that a CEL value represents, if it is one. */
+export function objectOf(value: Value): KubeObject | undefined {
+  const object = originals.get(value as object) ?? (isMap(value) ? (jsonOfValue(value) as KubeObject) : undefined)
+  return object?.kind && object.metadata ? object : undefined
+}
+
+export const objectsIn = (value: Value): readonly KubeObject[] =>
+  (isList(value) ? value : [value]).flatMap((item) => objectOf(item) ?? [])
+
+export type Matcher = (object: KubeObject) => boolean
+
+/** Parses a label selector such as `app=web,tier!=cache`, or returns its syntax error. */
+export function matcherFor(text: string): Matcher | string {
+  const selector = parseSelector(text)
+  return isMistake(selector) ? selector.mistake : ({ metadata }) => matchesLabels(selector, metadata.labels)
+}
+
+/** The state of one evaluation, which the functions read and add to. */
+export interface Context {
+  readonly snapshot: Snapshot
+  /** The value of `answers` and `reaches` when only some of the connections succeed. */
+  readonly partialTraffic: boolean
+  /** Each probe that was used, with its result. */
+  readonly traffic: Map<Probe, Traffic>
+  unmodelled?: Problem
+}
+
+export const newContext = (snapshot: Snapshot, partialTraffic = false): Context => ({
+  snapshot,
+  partialTraffic,
+  traffic: new Map(),
+})
+
+export const isPartial = ({ successes, failures }: Traffic): boolean => successes > 0 && failures.length > 0
+
+const unknownReadiness = (name: string, reason: string): Problem => ({
+  message: `the readiness of ${name} is not modelled: ${reason}`,
+  fix: 'Install its controller with "addOns", or state the expectation about Pods, workloads or traffic.',
+})
+
+function isReady(context: Context, value: Value): boolean {
+  const object = objectOf(value)
+  if (!object) return false
+  const verdict = readinessOf(context.snapshot.world, object)
+  if (verdict.is === 'unjudged') context.unmodelled ??= unknownReadiness(nameOf(object), verdict.says)
+  return verdict.is !== 'not ready'
+}
+
+const RUNS_PODS = /^(pods|(deployments|statefulsets|daemonsets|replicasets)\.apps|jobs\.batch)$/
+
+/** Without a workload, `ready` would be true only because nothing can be judged. */
+function isAllReady(context: Context): boolean {
+  const { snapshot } = context
+  if (snapshot.unjudged && !snapshot.applied.some(({ resource }) => RUNS_PODS.test(resource)))
+    context.unmodelled ??= unknownReadiness(snapshot.unjudged, 'no controller in this cluster acts on it')
+  return allReady(snapshot)
+}
+
+function unenforcedPolicy(world: World): Problem | undefined {
+  const [policy] = visibleObjects(world, 'networkpolicies.networking.k8s.io')
+  if (!policy || readinessOf(world, policy).is !== 'unjudged') return undefined
+  return {
+    message: `NetworkPolicy ${keyOf(policy)} is not enforced in this cluster`,
+    fix: 'Add `addOns: [kube-network-policies]` to the Check.',
+  }
+}
+
+function isAnswered(context: Context, probe: Probe): boolean {
+  const { world } = context.snapshot
+  const traffic = probe(world)
+  const policy = unenforcedPolicy(world)
+  context.traffic.set(probe, traffic)
+  if (policy) context.unmodelled ??= policy
+  return isPartial(traffic) ? context.partialTraffic : traffic.successes > 0
+}
+
+/** The only controllers of custom resources that run here are add-ons and scripts that call kubectl. */
+function customObjects(context: Context, resource: string, readsStatus: boolean): readonly Value[] {
+  const { world } = context.snapshot
+  const isCustom = readsStatus && !servedKind(resource)
+  const unattended = isCustom && visibleObjects(world, resource).find((object) => !('status' in object))
+  if (unattended && !visibleObjects(world, 'pods').some((pod) => JSON.stringify((pod as Pod).spec).includes('kubectl')))
+    context.unmodelled ??= {
+      message: `the status of ${nameOf(unattended)} is not modelled: no controller in this cluster writes it`,
+      fix: 'State the expectation about its spec, or about Pods, workloads or traffic.',
+    }
+  return listOf(world, resource)
+}
+
+const isRolledOut = (workloads: readonly KubeObject[]): boolean =>
+  workloads.length > 0 && workloads.every((workload) => pendingRollout(workload) === undefined)
+
+/** The workloads that the argument of `rolledOut` means. */
+export function workloadsFor(world: World, argument: Value | undefined): readonly KubeObject[] {
+  if (argument === undefined) return allWorkloads(world)
+  return typeof argument === 'string' ? workloadsNamed(world, argument) : objectsIn(argument)
+}
+
+function withMatcher(selector: string, use: (matches: Matcher) => Value): Value {
+  const matches = matcherFor(selector)
+  return typeof matches === 'string' ? failed(matches) : use(matches)
+}
+
+/** The environment of one condition. It keeps the condition's probes, and with them their cached results. */
+export interface Library {
+  readonly functions: Functions
+  /** Makes the functions use this context, and returns the values of the variables. */
+  readonly enter: (context: Context) => Readonly<Record<string, Value>>
+  /** The probe of `answers(destination)`, or of `reaches(selector, destination)`. */
+  readonly probe: (destination: string, selector?: string) => Probe
+}
+
+const functionTable = (context: () => Context, probe: Library['probe'], readsStatus: boolean): Table => ({
+  'ready(dyn): bool': (object: Value) => isReady(context(), object),
+  'list(A).ready(): list(A)': (objects: readonly Value[]) => objects.filter((object) => isReady(context(), object)),
+  'list(A).labelled(string): list(A)': (objects: readonly Value[], selector: string) =>
+    withMatcher(selector, (matches) => objects.filter((value) => objectsIn(value).some(matches))),
+  'objects(string): list(dyn)': (resource: string) => customObjects(context(), resource, readsStatus),
+  'rolledOut(): bool': () => isRolledOut(workloadsFor(context().snapshot.world, undefined)),
+  'rolledOut(dyn): bool': (workload: Value) => isRolledOut(workloadsFor(context().snapshot.world, workload)),
+  'answers(string): bool': (destination: string) => isAnswered(context(), probe(destination)),
+  'reaches(string, string): bool': (selector: string, destination: string) =>
+    withMatcher(selector, () => isAnswered(context(), probe(destination, selector))),
+})
+
+/** What an expression reads. */
+export interface Usage {
+  readonly kinds: readonly ServedKind[]
+  readonly readsReady: boolean
+  readonly readsStatus: boolean
+}
+
+export function createLibrary({ kinds, readsReady, readsStatus }: Usage): Library {
+  let current: Context
+  const probes = new Map<string, Probe>()
+  const probe: Library['probe'] = (destination, selector) => {
+    const key = `${destination} ${selector}`
+    if (!probes.has(key))
+      probes.set(key, createProbe(destination, selector === undefined ? undefined : (matcherFor(selector) as Matcher)))
+    return probes.get(key)!
+  }
+  const enter: Library['enter'] = (context) => {
+    current = context
+    const lists = kinds.map((kind) => [kind.plural, listOf(context.snapshot.world, resourceNameOf(kind))])
+    return { ...(readsReady && { ready: isAllReady(context) }), ...Object.fromEntries(lists) }
+  }
+  return {
+    functions: new Map([...FUNCTIONS, ...functionsOf(functionTable(() => current, probe, readsStatus))]),
+    enter,
+    probe,
+  }
+}

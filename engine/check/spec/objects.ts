@@ -1,0 +1,115 @@
+/** The objects of a cluster as conditions see them, and whether they are ready or rolled out. */
+import { type KubeObject, keyOf, type ResourceName } from '../../api/object.ts'
+import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
+import type { DaemonSet, Deployment, StatefulSet } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import { judge, type Verdict } from '../manifests/readiness.ts'
+
+export interface ObjectRef {
+  readonly resource: ResourceName
+  readonly key: string
+}
+
+/** A state of the cluster, and the objects of the Check's manifests. */
+export interface Snapshot {
+  readonly world: World
+  /** The objects that `ready` covers. */
+  readonly applied: readonly ObjectRef[]
+  /** The title of the first object whose readiness is not modelled. */
+  readonly unjudged: string | undefined
+}
+
+/** Objects in kube-system belong to the cluster, not to the application. */
+export const visibleObjects = (world: World, resource: ResourceName): readonly KubeObject[] =>
+  listObjects(world.server.store, resource).filter(({ metadata }) => metadata.namespace !== 'kube-system')
+
+/** `Pod web-1`, or `Pod shop/web-1` outside the default namespace. */
+export const nameOf = ({ kind, metadata: { namespace = 'default', name } }: KubeObject): string =>
+  `${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`
+
+export interface StatusCondition {
+  readonly type: string
+  readonly status: string
+  readonly message?: string
+}
+
+export function statusCondition(object: KubeObject | undefined, type: string): StatusCondition | undefined {
+  const conditions = (object as { readonly status?: { readonly conditions?: unknown } } | undefined)?.status?.conditions
+  return Array.isArray(conditions) ? conditions.find((condition) => condition?.type === type) : undefined
+}
+
+function customReadiness(object: KubeObject): Verdict {
+  const condition = statusCondition(object, 'Ready')
+  if (!condition) return { is: 'unjudged', says: 'it is a custom resource, and no controller sets its Ready condition' }
+  if (condition.status === 'True') return { is: 'ready' }
+  const says = `its Ready condition is ${condition.status}`
+  return { is: 'not ready', says, why: () => ({ because: [], pods: [], isStuck: true }) }
+}
+
+export function readinessOf(world: World, object: KubeObject): Verdict {
+  const served = kindOfObject(object.apiVersion, object.kind)
+  return served ? judge(world, resourceNameOf(served), keyOf(object)) : customReadiness(object)
+}
+
+export const objectAt = (world: World, { resource, key }: ObjectRef): KubeObject | undefined =>
+  getObject(world.server.store, resource, key)
+
+export function readinessAt(world: World, ref: ObjectRef): Verdict {
+  const object = objectAt(world, ref)
+  return object ? readinessOf(world, object) : judge(world, ref.resource, ref.key)
+}
+
+export const allReady = ({ world, applied }: Snapshot): boolean =>
+  applied.every((ref) => readinessAt(world, ref).is !== 'not ready')
+
+const WORKLOADS: Readonly<Record<ResourceName, readonly string[]>> = {
+  'deployments.apps': ['deployment', 'deployments', 'deploy'],
+  'statefulsets.apps': ['statefulset', 'statefulsets', 'sts'],
+  'daemonsets.apps': ['daemonset', 'daemonsets', 'ds'],
+}
+
+export const allWorkloads = (world: World): readonly KubeObject[] =>
+  Object.keys(WORKLOADS).flatMap((resource) => visibleObjects(world, resource))
+
+/** `deployment/web` in any namespace, or `shop/deployment/web`. */
+export function workloadsNamed(world: World, reference: string): readonly KubeObject[] {
+  const [name, kind = '', namespace] = reference.split('/').reverse()
+  const resource = Object.keys(WORKLOADS).find((one) => WORKLOADS[one]!.includes(kind.toLowerCase().split('.')[0]!))
+  if (resource === undefined) return []
+  const workloads = namespace ? listObjects(world.server.store, resource, namespace) : visibleObjects(world, resource)
+  return workloads.filter(({ metadata }) => metadata.name === name)
+}
+
+interface RolloutCounts {
+  readonly desired: number
+  /** Fewer than `desired` if a StatefulSet has a partition. */
+  readonly toUpdate: number
+  readonly updated: number
+  readonly available: number
+  readonly total: number
+}
+
+function rolloutCounts(workload: KubeObject): RolloutCounts {
+  if (workload.kind === 'DaemonSet') {
+    const { status } = workload as DaemonSet
+    const desired = status?.desiredNumberScheduled ?? 0
+    const [updated, available] = [status?.updatedNumberScheduled ?? 0, status?.numberAvailable ?? 0]
+    return { desired, toUpdate: desired, updated, available, total: desired }
+  }
+  const { spec, status } = workload as Deployment | StatefulSet
+  const desired = spec?.replicas ?? 1
+  const partition = (workload as StatefulSet).spec?.updateStrategy?.rollingUpdate?.partition ?? 0
+  const [updated, available] = [status?.updatedReplicas ?? 0, status?.availableReplicas ?? 0]
+  return { desired, toUpdate: desired - partition, updated, available, total: status?.replicas ?? 0 }
+}
+
+/** What the rollout still waits for, or undefined if it is complete. */
+export function pendingRollout(workload: KubeObject): string | undefined {
+  const observed = (workload as Deployment).status?.observedGeneration ?? 0
+  if (observed < (workload.metadata.generation ?? 0)) return 'its controller has not observed the latest spec'
+  const { desired, toUpdate, updated, available, total } = rolloutCounts(workload)
+  if (updated < toUpdate) return `${updated} of ${toUpdate} replicas are updated`
+  if (total > desired) return `${total - desired} of ${total} replicas are still to be terminated`
+  return available < desired ? `${available} of ${desired} replicas are available` : undefined
+}

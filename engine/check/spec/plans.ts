@@ -1,0 +1,129 @@
+/** Generates what the search varies between runs: the seed, the faults, and the start-up times of images. */
+import fc from 'fast-check'
+import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import { type Millis, seconds } from '../../std/time.ts'
+import { type CheckFile, durationOf, type FaultBudget } from './check-file.ts'
+import { type FaultKind, hasDuration, interruptsWrites, targetsOf } from './faults.ts'
+import type { InitialState, SearchedStep } from './run.ts'
+
+export interface PlannedFault {
+  /** Time since the start of the run, or since the end of the previous fault and the minimum interval. */
+  readonly delay: Millis
+  readonly fault: FaultKind
+  /** A name, or a number that picks among the targets that exist at that time. */
+  readonly target: string | number
+  readonly duration: Millis
+}
+
+export interface Plan {
+  readonly seed: number
+  readonly faults: readonly PlannedFault[]
+  /** By the `match` of an image rule. Other images take their longest start-up time. */
+  readonly startups: Readonly<Record<string, Millis>>
+}
+
+/** A write that a controller or a Pod made in a run without faults. */
+export interface Write {
+  readonly seed: number
+  readonly at: Millis
+  readonly writer: string
+}
+
+export const MIN_DURATION: Millis = seconds(1)
+
+/** Faults that would start after the end of the run are left out. */
+export function stepsOf(check: CheckFile, { faults, startups }: Plan): readonly SearchedStep[] {
+  let earliest = 0
+  const faultSteps = faults.map(({ delay, fault, target, ...planned }): SearchedStep => {
+    const [at, duration] = [earliest + delay, hasDuration(fault) ? planned.duration : 0]
+    earliest = at + duration + (check.faults?.minInterval ?? 0)
+    return { at, fault, duration, ...(typeof target === 'string' ? { target } : { target: '', pick: target }) }
+  })
+  const startupSteps = Object.entries(startups).map(([image, startup]) => ({ at: 0, image, startup }))
+  return [...startupSteps, ...faultSteps.filter(({ at }) => at <= durationOf(check))]
+}
+
+export type RangedRule = ImageRule & { readonly startup: Millis; readonly minStartup: Millis }
+
+export const rangedRules = ({ images }: InitialState): readonly RangedRule[] =>
+  images.rules.filter((rule): rule is RangedRule => (rule.minStartup ?? Infinity) < (rule.startup ?? 0))
+
+export interface SearchSpace {
+  readonly check: CheckFile
+  readonly seeds: readonly number[]
+  readonly initialState: (seed: number) => InitialState
+  readonly writes: readonly Write[]
+}
+
+const single = (seed: number, fault: PlannedFault): Plan => ({ seed, faults: [fault], startups: {} })
+
+/** At most `count` items, evenly spaced. */
+const spread = <Item>(items: readonly Item[], count: number): readonly Item[] =>
+  items.length <= count
+    ? items
+    : Array.from({ length: count }, (_none, index) => items[Math.floor((index * items.length) / count)]!)
+
+/** Crashes each writer right after each of its writes, before it can make the next. */
+function crashPoints({ writes, seeds, initialState }: SearchSpace, fault: FaultKind): readonly Plan[] {
+  const targets = new Map(seeds.map((seed) => [seed, targetsOf(initialState(seed).world, fault)]))
+  return writes
+    .filter(({ seed, writer }) => targets.get(seed)?.includes(writer))
+    .map(({ seed, at, writer }) => single(seed, { delay: at + 1, fault, target: writer, duration: MIN_DURATION }))
+}
+
+/** The longest fault on each target, at the time of the first step. */
+function eachTarget({ check, seeds: [seed], initialState }: SearchSpace, fault: FaultKind): readonly Plan[] {
+  const [delay, duration] = [check.steps[0]?.at ?? 0, check.faults!.maxDuration]
+  const targets = targetsOf(initialState(seed!).world, fault)
+  return targets.map((_name, target) => single(seed!, { delay, fault, target, duration }))
+}
+
+/** Takes one item from each list in turn. */
+function interleave<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
+  const rounds = Math.max(0, ...lists.map(({ length }) => length))
+  return Array.from({ length: rounds }, (_none, index) => lists.flatMap((list) => list[index] ?? [])).flat()
+}
+
+/** Each kind gets an equal share of three quarters of the runs, and at least one. */
+function systematicPlans(space: SearchSpace, { kinds }: FaultBudget, count: number): readonly Plan[] {
+  const share = Math.max(1, Math.floor((count - (count >> 2)) / kinds.length))
+  const plansOf = (kind: FaultKind) => {
+    const points = interruptsWrites(kind) ? spread(crashPoints(space, kind), share) : []
+    return [...points, ...spread(eachTarget(space, kind), share - points.length)]
+  }
+  return interleave(kinds.map(plansOf)).slice(0, count)
+}
+
+function faultsArbitrary(check: CheckFile): fc.Arbitrary<readonly PlannedFault[]> {
+  if (!check.faults) return fc.constant([])
+  const { kinds, max, maxDuration } = check.faults
+  const longest = Math.round(maxDuration)
+  const fault = fc.record({
+    delay: fc.nat(Math.floor(durationOf(check))),
+    fault: fc.constantFrom(...kinds),
+    target: fc.nat(999),
+    duration: fc.integer({ min: Math.min(MIN_DURATION, longest), max: longest }),
+  })
+  return fc.array(fault, { minLength: 1, maxLength: max })
+}
+
+function randomPlans({ check, seeds }: SearchSpace, rules: readonly RangedRule[], count: number): readonly Plan[] {
+  const range = ({ minStartup, startup }: RangedRule) => ({ min: Math.ceil(minStartup), max: Math.ceil(startup) })
+  const plan = fc.record({
+    seed: fc.constantFrom(...seeds),
+    faults: faultsArbitrary(check),
+    startups: fc.record(Object.fromEntries(rules.map((rule) => [rule.match, fc.integer(range(rule))]))),
+  })
+  return count > 0 ? fc.sample(plan, { seed: seeds[0]!, numRuns: count }) : []
+}
+
+/** At most `count` plans, for the runs after those without faults. */
+export function plansFor(space: SearchSpace, count: number): readonly Plan[] {
+  const { check, seeds, initialState } = space
+  const rules = rangedRules(initialState(seeds[0]!))
+  if (!check.faults && rules.length === 0) return []
+  const startups = Object.fromEntries(rules.map(({ match, minStartup }) => [match, minStartup]))
+  const fastest = rules.length > 0 ? [{ seed: seeds[0]!, faults: [], startups }] : []
+  const fixed = [...(check.faults ? systematicPlans(space, check.faults, count) : []), ...fastest].slice(0, count)
+  return [...fixed, ...randomPlans(space, rules, count - fixed.length)]
+}

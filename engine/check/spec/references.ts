@@ -1,0 +1,207 @@
+/**
+ * Finds the selectors, Services, resources and objects that a condition names. If one of them never matches in any run, the condition
+ * holds vacuously, usually because of a typo.
+ */
+import type { KubeObject } from '../../api/object.ts'
+import type { Service } from '../../api/types.generated.ts'
+import { isAddress } from '../../cluster/network.ts'
+import type { World } from '../../cluster/world.ts'
+import { listObjects } from '../../etcd/store.ts'
+import type { Call, Node, Walk } from '../../std/cel/parse.ts'
+import { answer } from '../../std/cel/run.ts'
+import { isList, isMap, type Value } from '../../std/cel/values.ts'
+import { sortedKeys } from '../../std/sorted.ts'
+import { didYouMean } from '../schema/problems.ts'
+import { type Library, matcherFor, newContext, objectsIn, workloadsFor } from './library.ts'
+import { allWorkloads, nameOf, type Snapshot, visibleObjects } from './objects.ts'
+import type { Problem } from './problem.ts'
+import { allNodes, freeNames, sourceOf, stringLiteral } from './syntax.ts'
+import { parseDestination, readyEndpoints, serviceNamed } from './traffic.ts'
+
+export interface Reference {
+  readonly matches: (snapshot: Snapshot) => boolean
+  /** What to report if it never matched. */
+  readonly describe: (snapshot: Snapshot) => Problem
+  readonly subjects?: (snapshot: Snapshot) => readonly KubeObject[]
+}
+
+type Find = (snapshot: Snapshot) => readonly KubeObject[]
+
+const toObjects = (find: Find, describe: Reference['describe']): Reference => ({
+  matches: (snapshot) => find(snapshot).length > 0,
+  describe,
+  subjects: find,
+})
+
+const labelsOf = (objects: readonly KubeObject[]): readonly string[] =>
+  objects.flatMap(({ metadata }) => Object.entries(metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`))
+
+function selectorFix(selector: string, candidates: readonly KubeObject[]): string {
+  const labels = labelsOf(candidates)
+  const unknown = selector.split(',').find((term) => !labels.includes(term.trim())) ?? selector
+  const fallback =
+    'Correct the selector. Lists leave out kube-system. To expect that no such object exists, use exists().'
+  return didYouMean(unknown.trim(), labels) ?? fallback
+}
+
+function toSelector(selector: string, candidates: Find, what: string): Reference {
+  const matches = matcherFor(selector)
+  return toObjects(
+    (snapshot) => (typeof matches === 'string' ? [] : candidates(snapshot).filter(matches)),
+    (snapshot) => ({
+      message: `the selector "${selector}" never matched ${what}`,
+      fix: selectorFix(selector, candidates(snapshot)),
+    }),
+  )
+}
+
+const hasPort = ({ spec }: Service, port: number): boolean =>
+  spec.clusterIP === 'None' || (spec.ports ?? []).some((one) => one.port === port)
+
+function unknownService(world: World, host: string, namespace: string): Problem {
+  const services = visibleObjects(world, 'services').map(({ metadata }) => metadata)
+  const hosts = services.map((one) => (one.namespace === namespace ? one.name : `${one.name}.${one.namespace}`))
+  return {
+    message: `there is no Service "${host}" for a client in the namespace "${namespace}"`,
+    fix: didYouMean(host, hosts) ?? 'Name a Service of the manifests. Hosts outside the cluster are not modelled.',
+  }
+}
+
+function unusableService(service: Service, port: number): Problem {
+  if (service.spec.type === 'ExternalName')
+    return { message: `${nameOf(service)} points outside the cluster, which is not modelled` }
+  if (hasPort(service, port))
+    return { message: `${nameOf(service)} never had a ready endpoint`, fix: 'Check the selector of the Service.' }
+  const ports = (service.spec.ports ?? []).map((one) => one.port).join(', ')
+  return { message: `${nameOf(service)} has no port ${port}`, fix: `Use one of its ports: ${ports}.` }
+}
+
+function toService(destination: string, namespacesOf: (snapshot: Snapshot) => readonly string[]): Reference {
+  const { host, port } = parseDestination(destination)
+  const find = (snapshot: Snapshot) =>
+    namespacesOf(snapshot).flatMap((namespace) => serviceNamed(snapshot.world, namespace, host) ?? [])
+  return {
+    matches: (snapshot) =>
+      isAddress(host) ||
+      find(snapshot).some((named) => hasPort(named.service, port) && readyEndpoints(snapshot.world, named).length > 0),
+    describe: (snapshot) => {
+      const [named] = find(snapshot)
+      const [namespace = 'default'] = namespacesOf(snapshot)
+      return named ? unusableService(named.service, port) : unknownService(snapshot.world, host, namespace)
+    },
+    subjects: (snapshot) => find(snapshot).map(({ service }) => service),
+  }
+}
+
+function toConnection(selector: string, destination: string): readonly Reference[] {
+  const clients = toSelector(selector, ({ world }) => listObjects(world.server.store, 'pods'), 'a Pod')
+  const namespaces = (snapshot: Snapshot) => clients.subjects!(snapshot).map(({ metadata }) => metadata.namespace!)
+  return [clients, toService(destination, namespaces)]
+}
+
+const toResource = (resource: string): Reference =>
+  toObjects(
+    ({ world }) => visibleObjects(world, resource),
+    ({ world }) => ({
+      message: `there was never an object of the resource "${resource}"`,
+      fix:
+        didYouMean(
+          resource,
+          sortedKeys(world.server.store.collections).filter((name) => name !== resource),
+        ) ?? 'Write the resource as plural.group, and add its CustomResourceDefinition to the manifests.',
+    }),
+  )
+
+function toWorkloads(reference: string | undefined): Reference {
+  const namesIn = (world: World) => allWorkloads(world).map(({ kind, metadata }) => `${kind}/${metadata.name}`)
+  return toObjects(
+    ({ world }) => workloadsFor(world, reference),
+    ({ world }) => ({
+      message: `there was never a workload${reference === undefined ? '' : ` "${reference}"`}`,
+      fix: didYouMean(reference ?? '', namesIn(world)) ?? 'Name a Deployment, StatefulSet or DaemonSet as kind/name.',
+    }),
+  )
+}
+
+type Evaluate = (node: Node, snapshot: Snapshot, names?: Readonly<Record<string, Value>>) => Value
+
+function callReferences({ name, target, args }: Call, evaluate: Evaluate): readonly Reference[] {
+  const [first, second] = args.map(stringLiteral)
+  if (name === 'rolledOut' && (args.length === 0 || first !== undefined)) return [toWorkloads(first)]
+  if (first === undefined) return []
+  if (name === 'labelled' && target)
+    return [toSelector(first, (snapshot) => objectsIn(evaluate(target, snapshot)), `any of ${sourceOf(target)}`)]
+  if (name === 'objects') return [toResource(first)]
+  if (name === 'answers') return [toService(first, () => ['default'])]
+  return name === 'reaches' && second !== undefined ? toConnection(first, second) : []
+}
+
+const itemsOf = (value: Value): readonly Value[] => (isList(value) ? value : isMap(value) ? [...value.keys()] : [])
+
+const toItems = (range: Node, evaluate: Evaluate): Reference => ({
+  matches: (snapshot) => itemsOf(evaluate(range, snapshot)).length > 0,
+  describe: () => ({
+    message: `the list ${sourceOf(range)} was always empty`,
+    fix: 'Add the manifests or steps that create such objects. To expect an empty list, compare its size() with 0.',
+  }),
+})
+
+const operandsOf = (node: Node, operator: string): readonly Node[] =>
+  node.is === 'call' && node.name === operator ? node.args.flatMap((one) => operandsOf(one, operator)) : [node]
+
+/** The comparisons that pick items by name, namespace or label, as in `d.metadata.name == 'web' && …`. */
+function guardsOf({ name, names, steps: [body] }: Walk): readonly Call[] {
+  const [joiner, comparison] = name === 'all' ? ['_||_', '_!=_'] : ['_&&_', '_==_']
+  const terms = operandsOf(body!, joiner)
+  if (name !== 'filter' && terms.length < 2) return []
+  const identity = new RegExp(`^${names[0]}\\.metadata\\.(name$|namespace$|labels\\b)`)
+  return terms.filter(
+    (term): term is Call =>
+      term.is === 'call' &&
+      term.name === comparison &&
+      identity.test(sourceOf(term.args[0]!)) &&
+      stringLiteral(term.args[1]) !== undefined,
+  )
+}
+
+function toGuard({ range, names }: Walk, { args: [field, literal] }: Call, evaluate: Evaluate): Reference {
+  const wanted = stringLiteral(literal)!
+  const valuesIn = (snapshot: Snapshot): readonly string[] =>
+    itemsOf(evaluate(range, snapshot))
+      .map((item) => evaluate(field!, snapshot, { [names[0]!]: item }))
+      .filter((value) => typeof value === 'string')
+  return {
+    matches: (snapshot) => valuesIn(snapshot).includes(wanted),
+    describe: (snapshot) => ({
+      message: `${sourceOf(field!)} was never "${wanted}" for any of ${sourceOf(range)}`,
+      fix: didYouMean(wanted, valuesIn(snapshot)) ?? 'Compare it with a value that occurs in the manifests.',
+    }),
+  }
+}
+
+function walkReferences(walk: Walk, evaluate: Evaluate): readonly Reference[] {
+  const needsItems = walk.name === 'all' || (walk.name === 'exists' && walk.range.is === 'name')
+  const guards = walk.names.length === 1 ? guardsOf(walk) : []
+  return [...(needsItems ? [toItems(walk.range, evaluate)] : []), ...guards.map((one) => toGuard(walk, one, evaluate))]
+}
+
+const TO_MANIFESTS: Reference = {
+  matches: ({ applied, unjudged }) => applied.length > 0 || unjudged !== undefined,
+  describe: () => ({
+    message: '"ready" covers the manifests of the Check, and it has none',
+    fix: 'List them under "manifests", or write `pods.all(p, ready(p))` for objects that steps create.',
+  }),
+}
+
+/** Inner references come first. Those that depend on the variable of an enclosing macro are left out. */
+export function referencesIn(root: Node, library: Library): readonly Reference[] {
+  const evaluate: Evaluate = (node, snapshot, names) =>
+    answer(node, { names: names ?? library.enter(newContext(snapshot)), functions: library.functions })
+  const variables = allNodes(root).flatMap((node) => (node.is === 'walk' ? node.names : []))
+  const isClosed = (node: Node) => !freeNames(node).some((name) => variables.includes(name))
+  return allNodes(root).flatMap((node) => {
+    if (node.is === 'name') return node.name === 'ready' ? [TO_MANIFESTS] : []
+    if (node.is === 'call') return isClosed(node) ? callReferences(node, evaluate) : []
+    return node.is === 'walk' && isClosed(node.range) ? walkReferences(node, evaluate) : []
+  })
+}

@@ -1,0 +1,341 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { openShared } from '../../cluster/history.ts'
+import { getObject } from '../../etcd/store.ts'
+import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import '../../parts/index.ts'
+import { presetWorld } from '../../cluster/presets/named.ts'
+import { DEFAULT_CONFIG } from '../config/config.ts'
+import { findingText } from '../manifests/finding.ts'
+import { readManifests } from '../manifests/manifest.ts'
+import { memoryFiles } from '../sources/file-tree.ts'
+import { FAULT_KINDS, type FaultKind } from './faults.ts'
+import { inputSource } from './input-source.ts'
+import { inputsFor } from './inputs.ts'
+import { runCheck } from './run-check.ts'
+
+const deployment = (name: string, replicas: number, container = 'image: "nginx:1.27"') => `---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  replicas: ${replicas}
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec: {containers: [{name: main, ${container}}]}
+`
+
+const service = (spec = '') => `---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {${spec} selector: {app: web}, ports: [{port: 80}]}}
+`
+
+const PROBED = 'image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}}'
+const WEB = deployment('web', 3, PROBED) + service()
+const GRACEFUL = deployment('web', 3, `${PROBED}, lifecycle: {preStop: {sleep: {seconds: 5}}}`) + service()
+const CLIENT = deployment('client', 1)
+const BUDGET = `---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, spec: {maxUnavailable: 0, selector: {matchLabels: {app: web}}}}
+`
+const WIDGET = `---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: widgets.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Widget, plural: widgets}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+---
+{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}}
+`
+
+interface Options {
+  readonly seed?: number
+  readonly images?: readonly ImageRule[]
+  readonly files?: Readonly<Record<string, string>>
+}
+
+/** `spec` is the inside of a flow mapping. */
+function check(spec: string, manifests = WEB, { seed = 1, images = [], files = {} }: Options = {}) {
+  const text = `{apiVersion: kubefold/v1, kind: Check, metadata: {name: a}, spec: {lints: {all: off}, ${spec}}}\n${manifests}`
+  const documents = readManifests(text, 'check.yaml').manifests
+  const source = inputSource(memoryFiles({ 'check.yaml': text, ...files }), documents[0]!, documents)
+  const environment = { config: { ...DEFAULT_CONFIG, images }, existing: [] }
+  const result = runCheck({ manifest: documents[0]!, inputsOf: (file) => inputsFor(file, source), seed, environment })
+  const hasError = result.findings.some(({ severity }) => severity === 'error')
+  const isInconclusive = result.findings.some((finding) => finding.isInconclusive)
+  return {
+    ...result,
+    outcome: hasError ? 'failed' : isInconclusive ? 'inconclusive' : 'passed',
+    verdicts: result.expectations.map(({ verdict }) => verdict),
+    text: result.findings.map(findingText).join('\n'),
+  }
+}
+
+const once = (spec: string, manifests?: string, options?: Options) => check(`runs: 1, ${spec}`, manifests, options)
+
+const SURVIVES = `expect: [{always: "pods.labelled('app=web').ready().size() >= 1"}]`
+
+const withScript = (script: string, more = '') => once(`steps: [{run: ${JSON.stringify(script)}${more}}], ${SURVIVES}`)
+
+describe('steps', () => {
+  test.each([
+    'kubectl rollout restart deployment/wbe',
+    'kubectl get deployment wbe\necho done',
+    'kubectl get deployment wbe &',
+  ])('%j is an error that shows the output', (script) => {
+    const { outcome, verdicts, text } = withScript(script)
+    expect([outcome, verdicts]).toEqual(['failed', ['undecided']])
+    expect(text).toMatch(/step 1 failed with exit code 1\n +\$ kubectl .*deployments.apps "wbe" not found/s)
+  })
+
+  test('a step may fail if it says so, or if its script handles the failure', () => {
+    expect(withScript('kubectl get deployment wbe', ', mayFail: true').outcome).toBe('passed')
+    expect(withScript('kubectl get deployment wbe || true').outcome).toBe('passed')
+  })
+
+  test('a step that fails only with a fault is reported with that fault', () => {
+    const { text } = check(
+      `steps: [{run: kubectl exec deploy/web -- true, after: 0s}, {run: kubectl get pod a, after: 1m}],
+      faults: {kinds: [PodDeletion]}, expect: [{always: "true"}]`,
+      `${WEB}---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: "nginx:1.27"}]}}`,
+    )
+    expect(text).toMatch(/step 2 failed.*only in some runs.*fault: PodDeletion, target: default\/a\}/s)
+  })
+
+  test.each([
+    ['NodeCrash, target: node1', 'there is no node "node1"'],
+    ['PodDeletion, target: app=wbe', 'there is no Pod "app=wbe"'],
+    ['NetworkPartition, target: node-1', 'there is no pair of nodes'],
+    ['WatchDelay, target: deployment', 'Did you mean "deployment-controller"?'],
+  ])('a fault without a target is an error: %s', (fault, message) => {
+    expect(once(`steps: [{fault: ${fault}}], ${SURVIVES}`)).toMatchObject({
+      outcome: 'failed',
+      text: expect.stringContaining(message),
+    })
+  })
+
+  test('a step can select a Pod by label', () => {
+    expect(once('steps: [{fault: PodDeletion, target: app=web}], expect: [{always: ready}]').verdicts).toEqual([
+      'broken',
+    ])
+  })
+
+  test('steps can apply files and folders beside the Check', () => {
+    const spec = `steps: [{run: kubectl apply -f next/}], expect: [{eventually: "rolledOut('deploy/client')"}]`
+    expect(once(spec, WEB, { files: { 'next/client.yaml': CLIENT } }).outcome).toBe('passed')
+  })
+
+  test('a step that would use a built-in sample in place of a missing file gets a warning', () => {
+    expect(withScript('kubectl apply -f hello.yaml').text).toContain('there is no file hello.yaml beside the Check')
+  })
+})
+
+describe('inconclusive results', () => {
+  test.each([
+    [`never: "reaches('app=clinet', 'web:80')"`, 'Did you mean "app=client"?'],
+    [`never: "reaches('app=client', 'wbe:80')"`, 'Did you mean "web"?'],
+    [`never: "answers('web:8080')"`, 'Service web has no port 8080'],
+    [`always: "pods.labelled('app=wbe').size() < 5"`, 'Did you mean "app=web"?'],
+    [`always: "objects('widget.example.com').size() == 0"`, 'Did you mean "widgets.example.com"?'],
+    [`never: "rolledOut('Deployment/wbe')"`, 'Did you mean "Deployment/web"?'],
+    ['always: "statefulsets.all(s, ready(s))"', 'the list statefulsets was always empty'],
+    [`never: "deployments.exists(d, d.metadata.name == 'wbe' && !ready(d))"`, 'was never "wbe"'],
+    ['when: "pods.size() > 9", then: ready', 'the "when" condition was never true in 1 run'],
+    [`always: "objects('widgets.example.com').all(w, ready(w))"`, 'the readiness of Widget a is not modelled'],
+    [`eventually: "objects('widgets.example.com').all(w, w.status.ok)"`, 'the status of Widget a is not modelled'],
+  ])('%s', (expectation, message) => {
+    const { outcome, text } = once(`expect: [{${expectation}}]`, WEB + CLIENT + WIDGET)
+    expect(text).toContain(message)
+    expect(outcome).toBe('inconclusive')
+  })
+
+  test('a selector counts if it matched before the expectation applied', () => {
+    const spec = `steps: [{run: kubectl delete deploy web}], expect: [{eventually: "pods.labelled('app=web').size() == 0"}]`
+    expect(once(spec).outcome).toBe('passed')
+  })
+
+  test('"ready" needs manifests whose readiness is modelled', () => {
+    expect(once('expect: [{always: ready}]', '').outcome).toBe('inconclusive')
+    expect(once('expect: [{always: ready}]', WIDGET).outcome).toBe('inconclusive')
+    const mixed = once('expect: [{always: ready}]', WEB + WIDGET)
+    expect(mixed.outcome).toBe('passed')
+    expect(mixed.assumptions).toContainEqual(expect.objectContaining({ subject: 'Widget a', topic: 'behavior' }))
+  })
+
+  test.each([
+    ['{fault: NodeDrain, target: node-1}', 'a drain did not finish'],
+    ['{run: kubectl drain node-1 --ignore-daemonsets}', 'a drain did not finish'],
+    ['{run: kubectl get pods -w}, {run: kubectl delete deploy web}', 'so the commands after it never ran'],
+    ['{run: "helm install a oci://example.com/a"}', 'uses something that is not modelled'],
+  ])('the steps %s', (steps, message) => {
+    const { outcome, verdicts, text } = once(`steps: [${steps}], ${SURVIVES}`, WEB + BUDGET)
+    expect(text).toContain(message)
+    expect([outcome, verdicts]).toEqual(['inconclusive', ['undecided']])
+  })
+
+  test('a kind of fault that was never injected', () => {
+    expect(once(`faults: {kinds: [NodeCrash]}, ${SURVIVES}`).text).toContain('Allow at least 2 runs')
+    const alone = check(`runs: 3, cluster: one-node, faults: {kinds: [NetworkPartition]}, ${SURVIVES}`)
+    expect(alone).toMatchObject({ outcome: 'inconclusive', text: expect.stringContaining('no pair of nodes') })
+  })
+})
+
+describe('a Check that cannot start', () => {
+  test('names the object and the cause', () => {
+    const { outcome, text, runs } = once('expect: [{always: ready}]', deployment('web', 1, 'image: "redis:nope"'))
+    expect(text).toMatch(/redis:nope.*could not start: Deployment default\/web/s)
+    expect([outcome, runs]).toEqual(['failed', 0])
+  })
+
+  test('reports manifests that are missing, empty or invalid', () => {
+    const spec = 'manifests: [app.yaml], expect: [{always: ready}]'
+    expect(() => once(spec)).toThrow('spec.manifests[0]: there is no file or folder "app.yaml"')
+    expect(once(spec, '', { files: { 'app.yaml': '# nothing\n' } }).outcome).toBe('failed')
+    expect(once(spec, '', { files: { 'app.yaml': `${WEB}---\nkind: [` } }).outcome).toBe('failed')
+  })
+})
+
+describe('conditions', () => {
+  test('manifests can be a kustomization', () => {
+    const files = { 'prod/web.yaml': WEB, 'prod/kustomization.yaml': 'resources: [web.yaml]\nnamePrefix: prod-\n' }
+    expect(once(`manifests: [prod], expect: [{always: "answers('prod-web:80')"}]`, '', { files }).outcome).toBe(
+      'passed',
+    )
+  })
+
+  test('answers() tries every endpoint, so one deleted Pod without preStop is noticed', () => {
+    const spec = `steps: [{fault: PodDeletion, target: app=web}], expect: [{always: "answers('web:80')"}]`
+    expect(once(spec).text).toContain('Add a preStop hook')
+    expect(once(spec, GRACEFUL).outcome).toBe('passed')
+  })
+
+  test('answers() follows a headless Service', () => {
+    const headless = deployment('web', 2, PROBED) + service('clusterIP: None,')
+    expect(once(`expect: [{always: "answers('web:80')"}]`, headless).outcome).toBe('passed')
+  })
+
+  test('never reaches() is broken if only one of the clients gets through', () => {
+    const policy = `---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {app: client}}, policyTypes: [Egress]}}`
+    const manifests = WEB + CLIENT + deployment('other', 1) + policy
+    expect(once(`expect: [{never: "reaches('app=client', 'web:80')"}]`, manifests).outcome).toBe('passed')
+    expect(once(`expect: [{never: "reaches('app!=web,app', 'web:80')"}]`, manifests).verdicts).toEqual(['broken'])
+  })
+
+  test('a gate starts the clock when its step has finished', () => {
+    const steps = 'steps: [{name: upgrade, run: kubectl set image deploy/web main=nginx:1.28}]'
+    const within = (time: string) =>
+      once(
+        `${steps}, expect: [{name: fast, eventually: "rolledOut('Deployment/web')", after: upgrade, within: ${time}}]`,
+      )
+    expect(within('1m').expectations).toMatchObject([{ name: 'fast', verdict: 'held' }])
+    expect(within('1s').counterexample?.at).toBe(11_000)
+    expect(within('1s').text).toContain('1s after the step "upgrade", Deployment web is not rolled out')
+  })
+
+  test('an expectation applies only after its gate', () => {
+    const steps = 'steps: [{fault: NodeDrain, target: node-1, duration: 1m}]'
+    expect(once(`${steps}, expect: [{always: ready}]`).verdicts).toEqual(['broken'])
+    expect(once(`${steps}, expect: [{always: ready, after: lastFault}]`).verdicts).toEqual(['held'])
+  })
+
+  test('converges is broken by a crash loop, and not by a CronJob', () => {
+    const cron = `---
+{apiVersion: batch/v1, kind: CronJob, metadata: {name: a}, spec: {schedule: "* * * * *", jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "busybox:1.37", command: ["true"]}]}}}}}}`
+    expect(once('expect: [{converges: true}]', WEB + cron).outcome).toBe('passed')
+    const crashing = once('steps: [{run: kubectl run a --image=busybox:1.37 -- false}], expect: [{converges: true}]')
+    expect(crashing.text).toContain('Pod a is still changing')
+  })
+
+  test('stable is broken by a condition that keeps becoming false', () => {
+    const flapping = 'steps: [{run: "while sleep 30; do kubectl rollout restart deploy/web; done &"}]'
+    expect(once(`${flapping}, expect: [{eventually: rolledOut()}]`).verdicts).toEqual(['held'])
+    expect(once(`${flapping}, expect: [{stable: rolledOut(), within: 1m}]`).verdicts).toEqual(['broken'])
+  })
+})
+
+describe('counterexamples', () => {
+  const QUICK = `steps: [{name: "on", after: 1s, run: "kubectl scale deploy/web --replicas=4"}]`
+  const IN_TIME = 'expect: [{eventually: "pods.ready().size() == 4", after: "on", within: 15s}]'
+  const ANSWERS = `expect: [{always: "answers('web:80')"}]`
+  /** For each kind, steps and expectations that only a fault of that kind breaks. */
+  const BREAKS: Readonly<Record<FaultKind, readonly [steps: string, expect: string]>> = {
+    NodeCrash: ['steps: []', 'expect: [{always: ready}]'],
+    NodeDrain: ['steps: []', ANSWERS],
+    PodDeletion: [QUICK, ANSWERS],
+    ContainerCrash: ['steps: []', 'expect: [{when: "!ready", then: ready, within: 100ms}]'],
+    NetworkPartition: [QUICK, ANSWERS],
+    ControllerCrash: [QUICK, IN_TIME],
+    KubeletCrash: ['steps: []', 'expect: [{always: "nodes.all(n, ready(n))"}]'],
+    WatchDelay: [QUICK, IN_TIME],
+  }
+
+  test.each(FAULT_KINDS)('the printed steps of %s fail again, at the same time', (kind) => {
+    const [steps, expectations] = BREAKS[kind]
+    const reproduces = (seed: number, max: number) => {
+      const found = check(`${steps}, runs: 200, faults: {kinds: [${kind}], max: ${max}}, ${expectations}`, WEB, {
+        seed,
+      })
+      const printed = found.text.match(/(?<=^ +- )\{after.*/gm)!
+      const printedSeed = Number(/--seed (\d+)/.exec(found.text)![1])
+      const again = once(`steps: [${printed.join(', ')}], ${expectations}`, WEB, { seed: printedSeed })
+      expect(printed.join()).toContain(`fault: ${kind}`)
+      expect(again.counterexample).toEqual(found.counterexample)
+    }
+    fc.assert(fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 1, max: 3 }), reproduces), {
+      numRuns: 1,
+      seed: 1,
+    })
+  })
+
+  test('a Pod name from a later seed reproduces without --seed', () => {
+    const [step] = check(`faults: {kinds: [PodDeletion]}, ${ANSWERS}`, WEB, { seed: 3 }).counterexample!.steps
+    expect(check(`steps: [${step}], ${ANSWERS}`).counterexample).toMatchObject({ seed: 3, steps: [step] })
+  })
+
+  test('the start-up time is shrunk to the shortest that fails, and is one of the steps', () => {
+    const images = [{ match: 'ghcr.io/acme/web:*', minStartup: 2000, startup: 60_000 }]
+    const app = deployment(
+      'web',
+      1,
+      'image: "ghcr.io/acme/web:1", readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}',
+    )
+    const expectations = 'expect: [{eventually: rolledOut(), after: restart, within: 20s}]'
+    const found = check(`steps: [{name: restart, run: kubectl rollout restart deploy/web}], ${expectations}`, app, {
+      images,
+    })
+    const { steps } = found.counterexample!
+    expect(steps[0]).toMatch(/^\{after: 0s, image: "ghcr.io\/acme\/web:\*", startup: (18|19|20)s\}$/)
+    const pasted = (text: string) =>
+      once(`steps: [${text}], ${expectations}`, app, { images: [{ match: images[0]!.match, startup: 0 }] })
+    expect(pasted(steps.join(', ')).counterexample).toMatchObject({ steps, at: found.counterexample!.at })
+    expect(pasted(steps.join(', ').replace(/startup: \d+s/, 'startup: 15s')).outcome).toBe('passed')
+  })
+
+  test('the timeline leaves out other workloads, and the outage is measured', () => {
+    const steps =
+      'steps: [{run: kubectl rollout restart deploy/client}, {fault: NetworkPartition, target: node-1 node-2, duration: 7s}]'
+    const { timeline, outage } = once(`${steps}, ${ANSWERS}`, WEB + CLIENT).counterexample!
+    expect(timeline.map(({ at, actor }) => [at, actor])).toEqual([
+      [10_000, 'step'],
+      [20_000, 'fault'],
+      [20_000, 'violation'],
+    ])
+    expect(outage).toEqual({ duration: 7000, hasEnded: true })
+  })
+
+  test('the link replays the run up to the violation', () => {
+    const { shared, counterexample } = check(`faults: {kinds: [PodDeletion]}, ${ANSWERS}`)
+    const { world } = openShared(shared!, presetWorld(shared!.preset, shared!.seed)!)
+    const pod = getObject(world.server.store, 'pods', /target: (\S+)\}/.exec(counterexample!.steps[0]!)![1]!)
+    expect(pod?.metadata.deletionTimestamp).toBeDefined()
+    expect(world.now).toBe(shared!.until)
+  })
+})
+
+test('three healthy replicas survive every kind of fault', () => {
+  const expectations = `expect: [{always: "pods.labelled('app=web').ready().size() >= 1"}, {eventually: ready}, {stable: "answers('web:80')"}]`
+  expect(check(`faults: {}, ${expectations}`)).toMatchObject({ text: '', verdicts: ['held', 'held', 'held'] })
+})

@@ -1,0 +1,72 @@
+/** Helpers for the syntax trees of CEL expressions. */
+import type { Node } from '../../std/cel/parse.ts'
+import { jsonOfValue } from '../../std/cel/values.ts'
+
+export function childrenOf(node: Node): readonly Node[] {
+  switch (node.is) {
+    case 'field':
+    case 'has':
+      return [node.of]
+    case 'call':
+      return node.target ? [node.target, ...node.args] : node.args
+    case 'walk':
+      return [node.range, ...node.steps]
+    case 'list':
+      return node.items
+    case 'map':
+      return node.entries.flatMap(({ key, value }) => [key, value])
+    case 'object':
+      return node.fields.map(({ value }) => value)
+    default:
+      return []
+  }
+}
+
+/** Children come before their parents. */
+export const allNodes = (node: Node): readonly Node[] => [...childrenOf(node).flatMap(allNodes), node]
+
+/** The variables that the expression reads and does not bind itself. */
+export function freeNames(node: Node): readonly string[] {
+  if (node.is === 'name') return [node.name]
+  if (node.is !== 'walk') return childrenOf(node).flatMap(freeNames)
+  return [...freeNames(node.range), ...node.steps.flatMap(freeNames).filter((name) => !node.names.includes(name))]
+}
+
+export const stringLiteral = (node: Node | undefined): string | undefined =>
+  node?.is === 'literal' && typeof node.value === 'string' ? node.value : undefined
+
+const binaryOperator = (name: string): string | undefined => (name === '@in' ? 'in' : /^_([^_[]+)_$/.exec(name)?.[1])
+
+const operand = (node: Node): string =>
+  node.is === 'call' && binaryOperator(node.name) ? `(${sourceOf(node)})` : sourceOf(node)
+
+function callSource({ name, target, args }: Extract<Node, { is: 'call' }>): string {
+  const [first, second, third] = args.map(operand)
+  if (binaryOperator(name)) return `${first} ${binaryOperator(name)} ${second}`
+  if (name === '_[_]') return `${first}[${second}]`
+  if (name === '_?_:_') return `${first} ? ${second} : ${third}`
+  if (name === '!_' || name === '-_') return `${name[0]}${first}`
+  return `${target ? `${operand(target)}.` : ''}${name}(${args.map(sourceOf).join(', ')})`
+}
+
+/** The text of an expression for messages. The bodies of macros and of literal maps are abbreviated. */
+export function sourceOf(node: Node): string {
+  switch (node.is) {
+    case 'literal':
+      return typeof node.value === 'string' ? `'${node.value}'` : String(jsonOfValue(node.value))
+    case 'name':
+      return node.name
+    case 'field':
+      return `${operand(node.of)}.${node.isOptional ? '?' : ''}${node.name}`
+    case 'has':
+      return `has(${operand(node.of)}.${node.name})`
+    case 'call':
+      return callSource(node)
+    case 'walk':
+      return `${operand(node.range)}.${node.name}(…)`
+    case 'list':
+      return `[${node.items.map(sourceOf).join(', ')}]`
+    default:
+      return '{…}'
+  }
+}

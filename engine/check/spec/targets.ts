@@ -1,0 +1,52 @@
+/** Resolves the `target` of a fault step in the current state of the cluster. */
+import { keyOf } from '../../api/object.ts'
+import { matchesLabels } from '../../api/selector.ts'
+import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import type { World } from '../../cluster/world.ts'
+import { getObject } from '../../etcd/store.ts'
+import { hasSorted } from '../../std/sorted.ts'
+import { didYouMean } from '../schema/problems.ts'
+import { type Fault, type FaultKind, targetsOf, targetTypeOf } from './faults.ts'
+import type { Problem } from './problem.ts'
+
+function findPod(world: World, kind: FaultKind, target: string): string | undefined {
+  const podAt = (key: string) => getObject(world.server.store, 'pods', key)
+  const pods = targetsOf(world, kind)
+  if (!target.includes('=')) {
+    const pod = podAt(target) ?? podAt(`default/${target}`)
+    return pod ? keyOf(pod) : pods.find((key) => key.endsWith(`/${target}`))
+  }
+  const selector = parseSelector(target)
+  return isMistake(selector) ? undefined : pods.find((key) => matchesLabels(selector, podAt(key)!.metadata.labels))
+}
+
+function findNodePair(world: World, target: string): string | undefined {
+  const nodes = target.trim().split(/[\s,]+/)
+  const isPair = nodes.length === 2 && nodes[0] !== nodes[1] && nodes.every((node) => hasSorted(world.machines, node))
+  return isPair ? nodes.join(' ') : undefined
+}
+
+/** The name that the fault's facts need, or undefined if there is no such target. */
+export function findTarget(world: World, { fault, target }: Fault): string | undefined {
+  const type = targetTypeOf(fault)
+  if (type === 'Pod') return findPod(world, fault, target)
+  if (type === 'pair of nodes') return findNodePair(world, target)
+  const isWatcher = type === 'controller' && hasSorted(world.cohorts, target)
+  return isWatcher || targetsOf(world, fault).includes(target) ? target : undefined
+}
+
+const MAX_LISTED = 6
+
+export function missingTarget(world: World, { fault, target }: Fault): Problem {
+  const [type, targets] = [targetTypeOf(fault), targetsOf(world, fault)]
+  const listed = `${targets.slice(0, MAX_LISTED).join(', ')}${targets.length > MAX_LISTED ? ', …' : ''}`
+  const fix =
+    type === 'Pod'
+      ? 'Pod names change with the seed and the Pod template. Select the Pod by label, as in `target: app=web`.'
+      : (didYouMean(target, targets) ?? `Name an existing ${type}.`)
+  return {
+    message: `${fault} cannot be injected: there is no ${type} "${target}"`,
+    details: [`Possible targets: ${listed || 'none'}`],
+    fix,
+  }
+}

@@ -1,0 +1,157 @@
+/** Turns the result of a search into verdicts and findings. An expectation holds only if the runs have really tested it. */
+import type { Finding } from '../manifests/finding.ts'
+import { type CheckFile, conditionsOf, type Expectation } from './check-file.ts'
+import { allStepsOf, counterexampleLines, reproduce, reproductionLines, stepsText } from './counterexample.ts'
+import { UNAVOIDABLE } from './explain-traffic.ts'
+import { targetsOf, targetTypeOf } from './faults.ts'
+import type { Problem } from './problem.ts'
+import type { CheckResult, ExpectationResult, Verdict } from './result.ts'
+import { type InitialState, sharedOf } from './run.ts'
+import { type FailedRun, type SearchResult, stepError, trustedViolation } from './search.ts'
+
+export type Verdicts = Pick<CheckResult, 'expectations' | 'findings' | 'counterexample' | 'shared'>
+
+/** Makes a finding about the Check. */
+export type Reporter = (rule: string, problem: Problem) => Finding
+
+export interface Judging {
+  readonly check: CheckFile
+  readonly initial: InitialState
+  readonly result: SearchResult
+  readonly report: Reporter
+}
+
+export function verdictOf({ name, says, because }: Expectation, verdict: Verdict, reason?: string): ExpectationResult {
+  return { ...(name && { name }), says, ...(because && { because }), verdict, ...(reason && { reason }) }
+}
+
+const titleOf = ({ name }: Expectation): string => (name === undefined ? 'expectation' : `expectation "${name}"`)
+
+/** The faults and start-up times that a problem of a step depends on. */
+const withReproduction = (problem: Problem, { seed, run }: FailedRun): Problem => ({
+  ...problem,
+  details: [
+    ...(problem.details ?? []),
+    ...(run.injected.length === 0
+      ? []
+      : ['This happens only in some runs of the search.', ...reproductionLines(seed, stepsText(allStepsOf(run)))]),
+  ],
+})
+
+function unmatchedReference({ result, initial }: Judging, expectation: Expectation): Problem | undefined {
+  const references = conditionsOf(expectation).flatMap((condition) => condition.references)
+  return references.find((reference) => result.unmatched.has(reference))?.describe(initial)
+}
+
+function verdictsAfterFailure({ check }: Judging, { run }: FailedRun, stopped: string): readonly ExpectationResult[] {
+  const violation = trustedViolation(run)
+  return check.expect.map((expectation) =>
+    expectation === violation?.monitor.expectation
+      ? verdictOf(expectation, 'broken')
+      : verdictOf(expectation, 'undecided', stopped),
+  )
+}
+
+/** A violation after a failed step is usually its consequence, so it gets no finding of its own. */
+function judgeFailedStep(judging: Judging, failure: FailedRun, error: Problem): Verdicts {
+  const violation = trustedViolation(failure.run)
+  const after = violation
+    ? [`In the same run, \`${violation.monitor.expectation.says}\` is broken: ${violation.problem.message}`]
+    : []
+  const problem = withReproduction({ ...error, details: [...(error.details ?? []), ...after] }, failure)
+  return {
+    expectations: verdictsAfterFailure(judging, failure, 'a step failed'),
+    findings: [judging.report('check/step-failed', problem)],
+    shared: sharedOf(failure.run),
+  }
+}
+
+function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
+  const unfinished = failure.run.problems.find(({ kind }) => kind === 'unfinished')
+  const reproduced = reproduce(failure)
+  const { counterexample, shared, violation } = reproduced
+  const { expectation } = violation.monitor
+  const unmatched = unmatchedReference(judging, expectation)
+  const isCrash = allStepsOf(failure.run).some((step) => 'fault' in step && step.fault === 'ContainerCrash')
+  const isConnection = violation.problem.message.endsWith('which is not listening')
+  const suggestion = unmatched?.fix?.startsWith('Did you mean') ? unmatched.fix : undefined
+  const fix = suggestion ?? unfinished?.fix ?? (isCrash && isConnection ? UNAVOIDABLE : violation.problem.fix)
+  const details = [
+    ...(expectation.because ? [`Because: ${expectation.because}`] : []),
+    ...[unmatched, unfinished].flatMap((note) => (note ? [`Note: ${note.message}.`] : [])),
+    ...counterexampleLines(reproduced),
+  ]
+  const message = `${titleOf(expectation)} is broken: ${expectation.says}`
+  return {
+    expectations: verdictsAfterFailure(
+      judging,
+      { ...failure, run: { ...failure.run, violation } },
+      'the search stopped at another violation',
+    ),
+    findings: [judging.report('check/broken', { message, details, path: expectation.path, ...(fix && { fix }) })],
+    counterexample,
+    shared,
+  }
+}
+
+function neverReached({ result: { runs } }: Judging, { is }: Expectation): Problem {
+  const inRuns = `in ${runs} ${runs === 1 ? 'run' : 'runs'}`
+  if (is !== 'when' && is !== 'sometimes') return { message: `it was never evaluated ${inRuns}` }
+  return {
+    message: `the "${is}" condition was never true ${inRuns}`,
+    fix: 'Add the steps or faults that make it true, or correct the condition.',
+  }
+}
+
+/** A kind of fault that the Check asks for and that no run injected. */
+function missingFaults({ check: { faults }, result, initial }: Judging): Problem | undefined {
+  if (!faults) return undefined
+  const missing = faults.kinds.filter((kind) => !result.injected.has(kind))
+  const possible = missing.filter((kind) => targetsOf(initial.world, kind).length > 0)
+  const path = ['spec', 'faults']
+  if (possible.length > 0)
+    return {
+      path,
+      message: `no run injected ${possible.join(', ')}`,
+      fix: `Allow at least ${faults.kinds.length + 1} runs: one without faults, and one for each kind.`,
+    }
+  const [kind] = faults.areKindsListed ? missing : []
+  const fix = 'Remove the kind, or use a cluster and manifests that have such a target.'
+  return kind && { path, message: `no run injected ${kind}, because there was no ${targetTypeOf(kind)} for it`, fix }
+}
+
+function inconclusive({ report }: Judging, prefix: string, problem: Problem): Finding {
+  const finding = report('check/inconclusive', { ...problem, message: `${prefix}${problem.message}` })
+  return { ...finding, severity: 'warning', isInconclusive: true }
+}
+
+function judgeWithoutFailure(judging: Judging): Verdicts {
+  const { check, result } = judging
+  const incomplete = result.incomplete && withReproduction(result.incomplete.problem, result.incomplete)
+  const general = [incomplete ?? [], missingFaults(judging) ?? []].flat()
+  const findings = general.map((problem) => inconclusive(judging, '', problem))
+  const expectations = check.expect.map((expectation) => {
+    const unmodelled = result.unmodelled.get(expectation)
+    const isUnreached = !result.reached.has(expectation) && general.length === 0
+    const own =
+      unmodelled ??
+      unmatchedReference(judging, expectation) ??
+      (isUnreached ? neverReached(judging, expectation) : undefined)
+    if (!own) return verdictOf(expectation, general[0] ? 'undecided' : 'held', general[0]?.message)
+    findings.push(
+      inconclusive(judging, `${titleOf(expectation)} ${unmodelled ? 'cannot be decided' : 'was not tested'}: `, {
+        ...own,
+        path: expectation.path,
+      }),
+    )
+    return verdictOf(expectation, unmodelled ? 'undecided' : 'not reached', own.message)
+  })
+  return { expectations, findings }
+}
+
+export function judgeSearch(judging: Judging): Verdicts {
+  const { failure } = judging.result
+  if (!failure) return judgeWithoutFailure(judging)
+  const error = stepError(failure.run)
+  return error ? judgeFailedStep(judging, failure, error) : judgeViolation(judging, failure)
+}
