@@ -6,7 +6,20 @@
 import { byteLength } from '../byte-length.ts'
 import { type Functions, functions } from './call.ts'
 import { fail } from './fault.ts'
-import { goTypeOf, int, isInt, isList, isMap, isTrue, isWhole, printed, sprint, sprintf, type Value } from './values.ts'
+import {
+  goTypeOf,
+  hasStringValues,
+  int,
+  isInt,
+  isList,
+  isMap,
+  isTrue,
+  isWhole,
+  printed,
+  sprint,
+  sprintf,
+  type Value,
+} from './values.ts'
 
 function sizeOf(value: Value): number {
   if (typeof value === 'string') return byteLength(value)
@@ -34,7 +47,7 @@ function indexInto(value: Value, key: Value): Value {
   if (!isMap(value)) return fail(`can't index item of type ${goTypeOf(value)}`)
   if (key === undefined || key === null) return fail('value is nil; should be of type string')
   if (typeof key !== 'string') return fail(`value has type ${goTypeOf(key)}; should be string`)
-  return Object.hasOwn(value, key) ? value[key] : null
+  return Object.hasOwn(value, key) ? value[key] : hasStringValues(value) ? '' : null
 }
 
 const index = (value: Value, ...keys: readonly Value[]): Value =>

@@ -4,7 +4,7 @@
  *
  * Upstream: text/template/exec.go (evalCall, validateType), text/template/funcs.go
  */
-import { goTypeOf, int, isInt, isList, isMap, typed, type Value } from './values.ts'
+import { goTypeOf, int, isInt, isList, isMap, typed, type Value, type ValueMap } from './values.ts'
 
 export type Kind = 'any' | 'string' | 'int' | 'int64' | 'float64' | 'bool' | 'map' | 'list' | 'strings' | 'ints'
 
@@ -69,12 +69,18 @@ const FITS: Readonly<Record<Kind, (value: Value) => boolean>> = {
 export const fits = (value: Value, kind: Kind): boolean => FITS[kind](value)
 
 /** What a function works with: plain numbers instead of Go's kinds of them, except where it asks for anything. */
-export const passed = (value: Value, kind: Kind): Value => (kind === 'int' || kind === 'int64' ? Number(value) : value)
+export function passed(value: Value, kind: Kind): Value {
+  if (kind === 'map') return value ?? NIL_MAP
+  return kind === 'int' || kind === 'int64' ? Number(value) : value
+}
+
+/** What a function receives for a nil map: it can be read, but not written. */
+export const NIL_MAP: ValueMap = Object.freeze({})
 
 /** What it gives back, as a value of the kind that it says. */
 export function given(result: unknown, kind: Kind): Value {
   if (kind === 'int') return int(result as number)
-  if (kind === 'int64') return BigInt(result as number | bigint)
-  if (kind === 'strings' || kind === 'ints') return typed([...(result as readonly Value[])], TYPE_OF[kind])
+  if (kind === 'int64') return BigInt.asIntN(64, BigInt(result as number | bigint))
+  if (kind === 'strings' || kind === 'ints') return typed(result as readonly Value[], TYPE_OF[kind])
   return result as Value
 }

@@ -7,7 +7,8 @@ import { byteLength } from '../byte-length.ts'
 import { goQuote } from '../go-text.ts'
 import { sortedKeysOf } from '../tree.ts'
 import { type Functions, fits, type GoFunction, given, type Kind, mayBeNil, passed, TYPE_OF } from './call.ts'
-import { fail, isFault, orFault } from './fault.ts'
+import { checkLength, fail, isFault, recovering } from './fault.ts'
+import { numberLiteral } from './number-literal.ts'
 import {
   type Call,
   type Control,
@@ -20,10 +21,10 @@ import {
   pipelineText,
   textOf,
   type Use,
-  unquoted,
 } from './parse.ts'
 import {
   goTypeOf,
+  hasStringValues,
   int,
   isList,
   isMap,
@@ -49,9 +50,20 @@ const isEmpty = ({ nodes }: Definition): boolean =>
   nodes.every((node) => node.is === 'text' && /^[ \t\r\n]*$/.test(node.text))
 
 /** Adds what stands in one more text: the text itself, and what it defines. An empty one replaces nothing. */
-export function addTemplate({ definitions, functions }: TemplateSet, name: string, text: string): void {
-  for (const definition of parseDefinitions({ name, text }, (word) => Object.hasOwn(functions, word)))
+export function addTemplate(set: TemplateSet, name: string, text: string): void {
+  addDefinitions(set, parseFor(set, name, text))
+}
+
+export function addDefinitions({ definitions }: TemplateSet, added: readonly Definition[]): void {
+  for (const definition of added)
     if (!isEmpty(definition) || !definitions.has(definition.name)) definitions.set(definition.name, definition)
+}
+
+/** Parses a text with the functions of a set, without adding it. The first definition is the text itself. */
+export function parseFor({ functions }: TemplateSet, name: string, text: string): readonly Definition[] {
+  const parsed = recovering(() => parseDefinitions({ name, text }, (word) => Object.hasOwn(functions, word)))
+  if (!isFault(parsed)) return parsed
+  return fail(parsed.fault.startsWith('template: ') ? parsed.fault : `template: ${name}:1: ${parsed.fault}`)
 }
 
 /** A value, and whether it was taken out of a map or list, where Go knows it as `interface {}` only. */
@@ -72,6 +84,8 @@ interface Run {
   readonly definition: Definition
   readonly variables: [name: string, held: Held][]
   readonly printed: Printed
+  /** The number of `template` actions that are in progress. */
+  readonly depth: number
   looksAt: Looked | undefined
 }
 
@@ -100,9 +114,21 @@ function refuse({ definition, looksAt }: Run, message: string, cause?: Parameter
 export function execute(set: TemplateSet, name: string, data: Value, into: Printed = { out: '' }): string {
   const definition = set.definitions.get(name)
   if (!definition) return fail(`template: no template ${goQuote(name)} associated with template "gotpl"`)
-  const dot: Held = { value: data, isBoxed: false }
-  runNodes({ set, definition, variables: [['$', dot]], printed: into, looksAt: undefined }, dot, definition.nodes)
-  return into.out
+  return executeDefinition(set, definition, data, into)
+}
+
+/** Runs a template that need not be a member of the set. */
+export function executeDefinition(
+  set: TemplateSet,
+  definition: Definition,
+  data: Value,
+  into: Printed = { out: '' },
+): string {
+  const dot: Held = { value: data ?? undefined, isBoxed: false }
+  const run: Run = { set, definition, variables: [['$', dot]], printed: into, depth: 0, looksAt: undefined }
+  const ending = recovering(() => runNodes(run, dot, definition.nodes))
+  if (!isFault(ending)) return into.out
+  return ending.fault.startsWith('template: ') ? fail(ending.fault, ending.cause) : refuse(run, ending.fault)
 }
 
 /** How a list of nodes came to its end: `break` and `continue` stop it early. */
@@ -147,45 +173,64 @@ function runCondition(run: Run, dot: Held, node: Control): Ending {
   return ending
 }
 
-function itemsOf(run: Run, value: Value, declared: number): (readonly [Value, Value])[] {
+type Item = readonly [key: Value, value: Value]
+
+function* countTo(end: number): Generator<Item, void> {
+  for (let index = 0; index < end; index++) yield [int(index), int(index)]
+}
+
+function itemsOf(run: Run, value: Value, declared: number): Iterable<Item> {
   if (value === undefined || value === null) return []
   if (isList(value)) return value.map((item, index) => [int(index), item])
   if (isMap(value)) return sortedKeysOf(value).map((key) => [key, value[key]])
   if (!isWhole(value)) return refuse(run, `range can't iterate over ${printed(value)}`)
   if (declared > 1) return refuse(run, `can't use ${printed(value)} to iterate over more than one variable`)
-  return Array.from({ length: Math.max(0, Number(value)) }, (_item, index) => [int(index), int(index)])
+  return countTo(checkLength(Number(value)))
 }
 
 function runRange(run: Run, dot: Held, { pipeline, body, otherwise }: Control): Ending {
+  const outerDepth = run.variables.length
+  const { declares } = pipeline
+  const value = evaluatePipeline(run, dot, pipeline)
   const depth = run.variables.length
-  const { declares, assigns } = pipeline
-  const value = evaluatePipeline(run, dot, { ...pipeline, declares: [] })
-  const items = itemsOf(run, value, declares.length)
-  if (items.length === 0) return runNodes(run, dot, otherwise)
-  for (const [key, item] of items) {
+  let hasItems = false
+  for (const [key, item] of itemsOf(run, value, declares.length)) {
+    hasItems = true
     const held: Held = { value: item, isBoxed: !isWhole(value) }
     const named = declares.length > 1 ? [{ value: key, isBoxed: false }, held] : [held]
-    for (const [index, name] of declares.entries()) declare(run, name, named[index]!, assigns)
+    for (const [index, name] of declares.entries()) declare(run, name, named[index]!, true)
     const ending = runNodes(run, held, body)
     run.variables.length = depth
     if (ending === 'break') break
   }
-  return 'done'
+  const ending = hasItems ? 'done' : runNodes(run, dot, otherwise)
+  run.variables.length = outerDepth
+  return ending
 }
 
+const variableNamed = (run: Run, name: string): [name: string, held: Held] =>
+  run.variables.findLast(([other]) => other === name) ?? refuse(run, `undefined variable: ${name}`)
+
 function declare(run: Run, name: string, held: Held, assigns: boolean): void {
-  const known = assigns ? run.variables.findLast(([other]) => other === name) : undefined
-  if (known) known[1] = held
+  if (assigns) variableNamed(run, name)[1] = held
   else run.variables.push([name, held])
 }
+
+/** Go allows 100,000, which no JavaScript stack holds. */
+const MAX_TEMPLATE_DEPTH = 500
 
 function runTemplate(run: Run, dot: Held, node: Use): Ending {
   run.looksAt = node
   const definition = run.set.definitions.get(node.name)
   if (!definition) return refuse(run, `template ${goQuote(node.name)} not defined`)
+  if (run.depth >= MAX_TEMPLATE_DEPTH) return refuse(run, `exceeded maximum template depth (${MAX_TEMPLATE_DEPTH})`)
   const value = node.pipeline ? evaluatePipeline(run, dot, node.pipeline) : undefined
   const inner: Held = { value, isBoxed: false }
-  return runNodes({ ...run, definition, variables: [['$', inner]], looksAt: undefined }, inner, definition.nodes)
+  return runNodes(
+    { ...run, definition, variables: [['$', inner]], depth: run.depth + 1, looksAt: undefined },
+    inner,
+    definition.nodes,
+  )
 }
 
 // ---- pipelines ---------------------------------------------------------------------------------
@@ -229,7 +274,7 @@ function evaluate(run: Run, dot: Held, operand: Operand): Held {
     case 'constant':
       return { value: operand.value, isBoxed: false }
     case 'number':
-      return { value: idealNumber(operand.text), isBoxed: false }
+      return { value: numberLiteral(operand.text), isBoxed: false }
     case 'function':
       return callFunction(run, dot, run.set.functions[operand.name]!, { node: operand, operands: [], final: [] })
     case 'pipeline':
@@ -238,16 +283,6 @@ function evaluate(run: Run, dot: Held, operand: Operand): Held {
       return followFields(run, dot, operand, { node: operand, operands: [], final: [] })
   }
 }
-
-const isFloatText = (text: string): boolean => /[.eEpP]/.test(text) && !/^[-+]?0[xX]|^'/.test(text)
-
-function numberOf(text: string): number {
-  if (text.startsWith("'")) return unquoted(text).codePointAt(0)!
-  const digits = text.replaceAll('_', '').replace(/^([-+]?)0(?=\d+$)/, '$10o')
-  return digits.startsWith('-') ? -Number(digits.slice(1)) : Number(digits.replace(/^\+/, ''))
-}
-
-const idealNumber = (text: string): Value => (isFloatText(text) ? numberOf(text) : int(numberOf(text)))
 
 // ---- fields ------------------------------------------------------------------------------------
 
@@ -262,7 +297,7 @@ type WithFields = Operand & { is: 'field' | 'variable' | 'chain' }
 function followFields(run: Run, dot: Held, operand: WithFields, asked: Given): Held {
   run.looksAt = operand
   let held = dot
-  if (operand.is === 'variable') held = run.variables.findLast(([name]) => name === operand.name)![1]
+  if (operand.is === 'variable') held = variableNamed(run, operand.name)[1]
   if (operand.is === 'chain') held = evaluate(run, dot, operand.of)
   for (const [index, name] of operand.names.entries()) {
     const isLast = index === operand.names.length - 1
@@ -286,7 +321,8 @@ function fieldOf(run: Run, dot: Held, { value, isBoxed }: Held, name: string, as
     return refuse(run, `${name} is not a method but has arguments`)
   if (isKnown) return { value: value[name], isBoxed: true }
   if (missingKey === 'error') return refuse(run, `map has no entry for key ${goQuote(name)}`)
-  return missingKey === 'zero' ? { value: null, isBoxed: true } : { value: undefined, isBoxed: false }
+  if (missingKey !== 'zero') return { value: undefined, isBoxed: false }
+  return hasStringValues(value) ? { value: '', isBoxed: false } : { value: null, isBoxed: true }
 }
 
 // ---- functions ---------------------------------------------------------------------------------
@@ -307,7 +343,7 @@ function callFunction(run: Run, dot: Held, called: GoFunction, asked: Given): He
   const args = operands.map((operand, index) => argumentOf(run, dot, operand, kindAt(index)))
   if (final.length > 0) args.push(checked(run, final[0]!, kindAt(args.length)))
   const kinds = args.map((_arg, index) => kindAt(index))
-  const result = orFault(() => [called.run(...(args.map((arg, index) => passed(arg, kinds[index]!)) as never[]))])
+  const result = recovering(() => [called.run(...(args.map((arg, index) => passed(arg, kinds[index]!)) as never[]))])
   if (!isFault(result)) return { value: given(result[0], called.gives), isBoxed: called.gives === 'any' }
   run.looksAt = node
   return refuse(run, `error calling ${called.name}: ${result.fault}`, result)
@@ -338,7 +374,9 @@ function argumentOf(run: Run, dot: Held, operand: Operand, kind: Kind): Value {
   const { value } = evaluate(run, dot, operand)
   if (kind === 'any' || fits(value, kind)) return value
   if (operand.is === 'number' && kind === 'float64') return Number(value)
-  if (operand.is === 'number' && kind === 'int64') return BigInt(Number(value))
+  const isIntegral = operand.is === 'number' && Number.isInteger(Number(value))
+  if (isIntegral && kind === 'int64') return BigInt(Number(value))
+  if (isIntegral && kind === 'int') return int(Number(value))
   const wanted = CONSTANTS[kind]
   return refuse(
     run,

@@ -30,7 +30,16 @@ export const METHODS = Symbol('methods')
 export const TYPE = Symbol('type')
 export const PRINTED = Symbol('printed')
 
-export const int = (value: number): Int => Object.assign(Object(value), { isInt: true }) as Int
+const NIL_SLICE = Symbol('nil slice')
+
+export const int = (value: number): Int => Object(value) as Int
+
+/** Go's nil slice behaves like an empty list but is serialised as null. */
+export const nilIfEmpty = (list: readonly Value[]): readonly Value[] =>
+  list.length > 0 ? list : Object.assign([], { [NIL_SLICE]: true })
+
+/** In such a map a missing key yields the empty string instead of nil. */
+export const hasStringValues = (map: ValueMap): boolean => map[TYPE] === 'map[string]string'
 
 export const isInt = (value: unknown): value is Int => value instanceof Number
 export const isList = (value: Value): value is readonly Value[] => Array.isArray(value)
@@ -62,8 +71,9 @@ export function toTree(value: Value): Tree {
   if (value === undefined || value === null) return null
   if (isInt(value)) return Number(value)
   if (typeof value === 'bigint') return value <= SAFE && value >= -SAFE ? Number(value) : value
-  if (isList(value)) return value.map(toTree)
+  if (isList(value)) return NIL_SLICE in value ? null : value.map(toTree)
   if (!isMap(value)) return value
+  if (value[PRINTED] !== undefined && Object.keys(value).length === 0) return value[PRINTED]
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, toTree(item)]))
 }
 
@@ -117,26 +127,35 @@ interface Style {
   readonly precision: number | undefined
 }
 
-const VERB = /%([-+# 0]*)(\*|\d*)(?:\.(\*|\d*))?([a-zA-Z%]|$)/g
+const VERB = /%([-+# 0]*)(\*|\d*)(?:\.(\*|\d*))?(?:\[(\d+)\])?(.|$)/gsu
 
 /** fmt.Sprintf */
 export function sprintf(format: string, args: readonly Value[]): string {
   let next = 0
+  let isReordered = false
   const numberOf = (text: string | undefined): number | undefined => {
     if (text === '*') return Number(args[next++] ?? 0)
     return text === undefined ? undefined : Number(text)
   }
   const text = format.replace(
     VERB,
-    (_all, flags: string, width: string, precision: string | undefined, verb: string) => {
+    (_all, flags: string, width: string, precision: string | undefined, index: string | undefined, verb: string) => {
       if (verb === '%') return '%'
       if (verb === '') return '%!(NOVERB)'
       const style: Style = { flags, width: numberOf(width) ?? 0, precision: numberOf(precision) }
+      if (index !== undefined) {
+        isReordered = true
+        if (Number(index) < 1 || Number(index) > args.length) return `%!${verb}(BADINDEX)`
+        next = Number(index) - 1
+      }
       if (next >= args.length) return `%!${verb}(MISSING)`
-      return padded(formatted(verb, args[next++], style), style)
+      const value = args[next++]
+      return isList(value) && verb !== 'v' && verb !== 'T'
+        ? inside(verb, value, style)
+        : padded(formatted(verb, value, style), style)
     },
   )
-  if (next >= args.length) return text
+  if (isReordered || next >= args.length) return text
   const rest = args.slice(next).map((arg) => (arg == null ? '<nil>' : `${goTypeOf(arg)}=${printed(arg)}`))
   return `${text}%!(EXTRA ${rest.join(', ')})`
 }
@@ -160,7 +179,8 @@ function formatted(verb: string, value: Value, style: Style): string {
 
 /** A verb is for each item of a list and of a map, and for its keys. */
 function inside(verb: string, value: readonly Value[] | ValueMap, style: Style): string {
-  if (isList(value)) return `[${value.map((item) => formatted(verb, item, style)).join(' ')}]`
+  if (isList(value))
+    return `[${value.map((item) => (item == null ? '<nil>' : padded(formatted(verb, item, style), style))).join(' ')}]`
   const entries = sortedKeysOf(value).map(
     (key) => `${formatted(verb, key, style)}:${formatted(verb, (value as ValueMap)[key], style)}`,
   )
@@ -190,6 +210,14 @@ const floatAs =
   (value: Value, style: Style): string | undefined =>
     typeof value === 'number' ? signed(print(value, style.precision), value, style) : undefined
 
+/** Unlike `toFixed`, Go rounds an exact tie to the even digit and never switches to an exponent. */
+function fixedPoint(value: number, precision = 6): string {
+  if (Number.isFinite(value) && Math.abs(value) >= 1e21) return `${BigInt(value)}${(0).toFixed(precision).slice(1)}`
+  const isTie = Math.abs((value * 2 ** (precision + 1)) % 2) === 1
+  const truncated = isTie ? value.toFixed(precision + 1).replace(/\.?5$/, '') : ''
+  return /[02468]$/.test(truncated) ? truncated : value.toFixed(precision)
+}
+
 const withExponent = (text: string): string => text.replace(/e([-+])(\d)$/, 'e$10$2')
 
 const lettersOf = (value: Value, { precision }: Style): string | undefined =>
@@ -213,8 +241,8 @@ const BY_VERB: Readonly<Record<string, (value: Value, style: Style) => string | 
     if (text !== undefined) return goQuote(text)
     return isWhole(value) ? `'${String.fromCodePoint(Number(value))}'` : undefined
   },
-  f: floatAs((value, precision) => value.toFixed(precision ?? 6)),
-  F: floatAs((value, precision) => value.toFixed(precision ?? 6)),
+  f: floatAs(fixedPoint),
+  F: floatAs(fixedPoint),
   e: floatAs((value, precision) => withExponent(value.toExponential(precision ?? 6))),
   g: floatAs((value, precision) =>
     goFloat(precision ? Number(value.toPrecision(precision)) : value, precision || FLOAT_DIGITS),

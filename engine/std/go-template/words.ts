@@ -32,7 +32,7 @@ export const parseFault = ({ name, text }: Source, at: number, message: string):
   fail(`template: ${name}:${lineAt(text, at)}: ${message}`)
 
 const WORD =
-  /(\.[\p{L}_][\p{L}\p{N}_]*)|(\$[\p{L}\p{N}_]*)|([\p{L}_][\p{L}\p{N}_]*)|("(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*')|([-+]?(?:0[xXoObB][\da-fA-F_]+|\d[\d_]*(?:\.\d*)?(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?))|(:=|[!-~])/uy
+  /(\.[\p{L}_][\p{L}\p{N}_]*)|(\$[\p{L}\p{N}_]*)|([\p{L}_][\p{L}\p{N}_]*)|("(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*')|([-+]?(?:0[xX][\da-fA-F_]*\.?[\da-fA-F_]*[pP][-+]?\d+|0[xXoObB][\da-fA-F_]+|\d[\d_]*(?:\.\d*)?(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?))|(:=|[!-~])/uy
 
 const KINDS = ['', 'field', 'variable', 'name', 'text', 'number', 'symbol'] as const
 
@@ -128,7 +128,11 @@ function afterComment(source: Source, begin: number): number {
     : afterAction(source, close + 2, end)
 }
 
-const LAST_BLANKS = /[ \t\r\n]+$/
+function withoutTrailingSpace(text: string): string {
+  let end = text.length
+  while (end > 0 && ' \t\r\n'.includes(text[end - 1]!)) end--
+  return text.slice(0, end)
+}
 
 /** One piece after another: what is wrong further down is found later. */
 export function* cut(source: Source): Generator<Piece, void> {
@@ -137,7 +141,7 @@ export function* cut(source: Source): Generator<Piece, void> {
     const open = text.indexOf('{{', at)
     const trims = open >= 0 && /^-[ \t\r\n]/.test(text.slice(open + 2, open + 4))
     const between = text.slice(at, open < 0 ? text.length : open)
-    const kept = trims ? between.replace(LAST_BLANKS, '') : between
+    const kept = trims ? withoutTrailingSpace(between) : between
     if (kept !== '') yield { is: 'text', text: kept, at }
     if (open < 0) break
     const begin = open + (trims ? 4 : 2)
