@@ -12,7 +12,7 @@ import { isList, type Tree, treeAt } from '../std/tree.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'
 import { type Chart, chartOf, type Files, ignoring } from './chart/chart.ts'
 import { compareVersions, readConstraint, readVersion, satisfies } from './chart/versions.ts'
-import { unpacked } from './package.ts'
+import { chartFiles, unpacked } from './package.ts'
 import { ADDRESS, PUBLISHED } from './repository/index.ts'
 import type { Work } from './work.ts'
 
@@ -99,19 +99,11 @@ function filesBelow(work: Work, folder: string): Files {
       const isFolder = files.list(`${folder}/${path}`) !== undefined
       if (ignores(path, isFolder)) continue
       if (isFolder) visit(path)
-      else if (PART.test(path)) Object.assign(found, partFiles(work, `${folder}/${path}`))
-      else found[path] = String(files.read(`${folder}/${path}`) ?? '')
+      else Object.assign(found, chartFiles(path, files.read(`${folder}/${path}`) ?? ''))
     }
   }
   visit('')
   return found
-}
-
-const PART = /^charts\/[^/]+\.tgz$/
-
-const partFiles = (work: Work, path: string): Files => {
-  const { name, files } = unpacked(path, work.session.client.files.read(path)!)
-  return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`charts/${name}/${inner}`, text]))
 }
 
 export const folderOf = ({ session }: Work, path: string): string | undefined => {

@@ -4,7 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/save.go, pkg/chart/loader/archive
  */
 import type { FileContent } from '../kubectl/client.ts'
-import { textOfUtf8 } from '../std/base64.ts'
+import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { fail } from '../std/go-template/fault.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
 import type { Tree } from '../std/tree.ts'
@@ -18,8 +18,11 @@ export interface Unpacked {
   readonly files: Files
 }
 
+/** `packed` writes one character per byte; an archive that was read as UTF-8 text has escaped bytes instead. */
+const archiveBytes = (text: string): readonly number[] => (text[1] === '\udc8b' ? utf8Bytes(text) : bytesIn(text))
+
 export function unpacked(path: string, content: FileContent): Unpacked {
-  const bytes = typeof content === 'string' ? bytesIn(content) : content
+  const bytes = typeof content === 'string' ? archiveBytes(content) : content
   if (!isGzip(bytes)) {
     const isYaml = /\.ya?ml$/.test(path)
     return fail(
@@ -31,8 +34,20 @@ export function unpacked(path: string, content: FileContent): Unpacked {
   const archive = gunzip(bytes)
   const members = archive ? membersOf(lettersFor(archive)).filter(({ kind }) => kind === '0' || kind === '\0') : []
   if (members.length === 0) return fail('no files in chart archive')
-  const files = members.map((one) => [one.name.slice(one.name.indexOf('/') + 1), textOfUtf8(bytesIn(one.bytes))])
+  const files = members.flatMap(({ name, bytes }) =>
+    Object.entries(chartFiles(name.slice(name.indexOf('/') + 1), bytesIn(bytes))),
+  )
   return { name: members[0]!.name.split('/', 1)[0]!, files: Object.fromEntries(files) }
+}
+
+const SUBCHART_ARCHIVE = /^((?:charts\/[^/]+\/)*charts\/[^/._][^/]*)\.tgz$/
+
+/** One file of a chart as text, or the files inside it if it is a packaged subchart at any depth. */
+export function chartFiles(path: string, content: FileContent): Files {
+  const folder = SUBCHART_ARCHIVE.exec(path)?.[1]
+  if (folder === undefined) return { [path]: typeof content === 'string' ? content : textOfUtf8(content) }
+  const { files } = unpacked(path, content)
+  return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`${folder}/${inner}`, text]))
 }
 
 /** What stands at the front, and what at the end. */

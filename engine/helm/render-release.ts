@@ -78,7 +78,14 @@ export function capabilitiesWith(version: string, apiVersions: readonly string[]
       Minor,
     },
     APIVersions: Object.assign([...apiVersions], { [METHODS]: has, [TYPE]: 'common.VersionSet' }),
-    HelmVersion: { [TYPE]: 'version.BuildInfo', Version: 'v4.2.0' },
+    HelmVersion: {
+      [TYPE]: 'version.BuildInfo',
+      Version: 'v4.2.0',
+      GitCommit: '3e5ed4bb52cdc2b6984150f9ae4b97fd441b52f9',
+      GitTreeState: 'clean',
+      GoVersion: 'go1.26.3',
+      KubeClientVersion: 'v1.36',
+    },
   }
 }
 

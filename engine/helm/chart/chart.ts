@@ -2,15 +2,16 @@
  * A chart: a folder with Chart.yaml, values, templates and the charts that it is made of.
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/loader
- * Left out: requirements.yaml.
  */
 
 import { fail } from '../../std/go-template/fault.ts'
-import { isMap, type Value, type ValueMap } from '../../std/go-template/values.ts'
+import { isMap, typed, type Value, type ValueMap } from '../../std/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { isList, type Tree, type TreeMap } from '../../std/tree.ts'
+import { goFloat } from '../../std/go-value.ts'
+import { isList, isMap as isTreeMap, type Tree, type TreeMap } from '../../std/tree.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import { fromJson } from '../functions/formats.ts'
+import { globPattern } from './glob.ts'
 import { merged } from './tables.ts'
 import { readVersion } from './versions.ts'
 
@@ -53,6 +54,8 @@ export interface Chart {
   /** What is none of the others: for `.Files` and for people. */
   readonly files: Files
   readonly parts: readonly Chart[]
+  /** `.Chart.Dependencies`, once conditions and aliases have been applied. */
+  readonly enabledDependencies?: readonly Dependency[]
 }
 
 function readTable(text: string, what: string): TreeMap {
@@ -86,19 +89,42 @@ const TEXTS = [
   'home',
 ] as const
 
-const GO_FIELDS: Readonly<Record<string, string>> = { apiVersion: 'apiVersion', appVersion: 'appVersion' }
+const wrongType = (file: string, value: Tree, field: string, type: string): never =>
+  fail(
+    `cannot load ${file}: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${isList(value) ? 'array' : typeof value} into Go struct field Metadata.${field} of type ${type}`,
+  )
 
-function readMetadata(text: string): Metadata {
-  const table = readTable(text, 'cannot load Chart.yaml')
-  for (const key of TEXTS) {
-    const value = table[key]
-    if (value === undefined || value === null || typeof value === 'string') continue
-    const kind = typeof value === 'object' ? (isList(value) ? 'array' : 'object') : typeof value
-    const field = `Metadata.${GO_FIELDS[key] ?? key}`
-    fail(
-      `cannot load Chart.yaml: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${kind === 'boolean' ? 'bool' : kind} into Go struct field ${field} of type string`,
-    )
-  }
+/** Helm reads a number or a boolean in a string field as its text, so `appVersion: 1.10` is "1.1". */
+function withStrings(table: TreeMap, keys: readonly string[], file: string): TreeMap {
+  const entries = Object.entries(table).filter(([, value]) => value !== null)
+  return Object.fromEntries(
+    entries.map(([key, value]) => {
+      if (!keys.includes(key)) return [key, value]
+      if (typeof value === 'object') return wrongType(file, value, key, 'string')
+      return [key, typeof value === 'number' && !Number.isInteger(value) ? goFloat(value, 21) : String(value)]
+    }),
+  )
+}
+
+function readDependency(value: Tree, file: string): TreeMap {
+  if (value === null) return invalid('dependencies must not contain empty or null nodes')
+  if (!isTreeMap(value)) return wrongType(file, value, 'dependencies', 'v2.Dependency')
+  const dependency = withStrings(value, ['name', 'version', 'repository', 'condition', 'alias'], file)
+  const notList = ['tags', 'import-values'].find((key) => key in dependency && !isList(dependency[key]))
+  return notList ? wrongType(file, dependency[notList]!, `dependencies.${notList}`, '[]string') : dependency
+}
+
+function readMetadataFile(text: string, file: string): TreeMap {
+  const table = withStrings(readTable(text, `cannot load ${file}`), TEXTS, file)
+  const { dependencies } = table
+  if (dependencies === undefined) return table
+  if (!isList(dependencies)) return wrongType(file, dependencies, 'dependencies', '[]*v2.Dependency')
+  return { ...table, dependencies: dependencies.map((dependency) => readDependency(dependency, file)) }
+}
+
+/** A chart with `apiVersion: v1` lists its dependencies in requirements.yaml. */
+function readMetadata(text: string, requirements = ''): Metadata {
+  const table = { ...readMetadataFile(text, 'Chart.yaml'), ...readMetadataFile(requirements, 'requirements.yaml') }
   return { ...(table as unknown as Metadata), apiVersion: String(table.apiVersion ?? 'v1') }
 }
 
@@ -146,10 +172,13 @@ function partOf(files: Files, folder: string, name: string): Chart {
 const OWN = /^(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)$|^(templates|charts)\//
 
 /** What the files of a folder say; a fault where they make no chart. */
-export function chartOf(raw: Files): Chart {
+export function chartOf(files: Files): Chart {
+  const raw: Files = Object.fromEntries(
+    Object.entries(files).map(([path, text]) => [path, text.replace(/^\ufeff/, '')]),
+  )
   const text = raw['Chart.yaml']
   if (text === undefined) return fail('Chart.yaml file is missing')
-  const metadata = readMetadata(text)
+  const metadata = readMetadata(text, raw['requirements.yaml'])
   const values = readValues(raw['values.yaml'] ?? '', 'cannot load values.yaml')
   checkMetadata(metadata)
   const only = (accept: (path: string) => boolean): Files =>
@@ -177,7 +206,7 @@ export function definitionsOf(chart: Chart, path = chart.metadata.name): readonl
 // ---- .helmignore -------------------------------------------------------------------------------
 
 interface Rule {
-  readonly pattern: RegExp
+  readonly pattern: ReturnType<typeof globPattern>
   readonly negates: boolean
   readonly onlyFolders: boolean
   readonly wholePath: boolean
@@ -185,13 +214,8 @@ interface Rule {
 
 function ruleOf(line: string): Rule {
   const rule = line.replace(/^!/, '').replace(/\/$/, '')
-  const pattern = rule
-    .replace(/^\//, '')
-    .replace(/[.+^${}()|\\]/g, '\\$&')
-    .replaceAll('*', '[^/]*')
-    .replaceAll('?', '[^/]')
   return {
-    pattern: new RegExp(`^${pattern}$`),
+    pattern: globPattern(rule.replace(/^\//, '').replace(/[{}]/g, '\\$&')),
     negates: line.startsWith('!'),
     onlyFolders: line.endsWith('/'),
     wholePath: rule.includes('/'),
@@ -204,7 +228,7 @@ export function ignoring(text: string): (path: string, isFolder: boolean) => boo
   const rules = [...lines.filter((line) => line !== '' && !line.startsWith('#')), 'templates/.?*'].map(ruleOf)
   return (path, isFolder) => {
     for (const { pattern, negates, onlyFolders, wholePath } of rules) {
-      const matches = pattern.test(wholePath ? path : path.slice(path.lastIndexOf('/') + 1))
+      const matches = pattern?.matches(wholePath ? path : path.slice(path.lastIndexOf('/') + 1))
       if (negates && (!matches || (onlyFolders && !isFolder))) return true
       if (!negates && matches && (!onlyFolders || isFolder)) return true
     }
@@ -215,13 +239,21 @@ export function ignoring(text: string): (path: string, isFolder: boolean) => boo
 export const isLibrary = ({ metadata }: Chart): boolean => metadata.type?.toLowerCase() === 'library'
 
 /** `Chart.AppVersion` and its like: every field of the metadata, there or not. */
-export function metadataValue({ metadata }: Chart, isRoot: boolean): Value {
-  const given = fromJson(metadata as unknown as TreeMap) as ValueMap
+export function metadataValue({ metadata, enabledDependencies }: Chart, isRoot: boolean): Value {
+  const given = fromJson({ ...metadata, dependencies: enabledDependencies ?? [] } as unknown as TreeMap) as ValueMap
   const text = (key: string): Value => given[key] ?? ''
   const list = (key: string): readonly Value[] => (Array.isArray(given[key]) ? (given[key] as readonly Value[]) : [])
   return {
     APIVersion: text('apiVersion'),
-    Annotations: given.annotations ?? {},
+    Annotations: typed(
+      Object.fromEntries(
+        Object.entries(isMap(given.annotations) ? given.annotations : {}).map(([key, value]) => [
+          key,
+          String(value ?? ''),
+        ]),
+      ),
+      'map[string]string',
+    ),
     AppVersion: text('appVersion'),
     Condition: text('condition'),
     Dependencies: list('dependencies').map(capitalized),

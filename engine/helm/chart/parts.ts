@@ -68,9 +68,15 @@ export function withWantedParts(chart: Chart, set: ValueMap, path = ''): Chart {
   })
   const all = { ...chart, parts: [...unnamed, ...named.map(({ part }) => part)] }
   const values = valuesOf(all, set)
-  const wanted = named.filter(({ dependency }) => isEnabled(dependency, values, path)).map(({ part }) => part)
-  const parts = [...unnamed, ...wanted].map((part) => withWantedParts(part, values, `${path}${part.metadata.name}.`))
-  return withImports({ ...all, parts })
+  // Helm disables by name, so a condition also applies to a subchart whose version does not match.
+  const disabled = dependencies.filter((one) => !isEnabled(one, values, path)).map(({ alias, name }) => alias || name)
+  const parts = all.parts
+    .filter((part) => !disabled.includes(part.metadata.name))
+    .map((part) => withWantedParts(part, values, `${path}${part.metadata.name}.`))
+  const enabled = dependencies
+    .map((one) => ({ ...one, name: one.alias || one.name, enabled: true }))
+    .filter(({ name }) => !disabled.includes(name))
+  return { ...withImports({ ...all, parts }), enabledDependencies: enabled }
 }
 
 const nested = (path: string, value: Value): Value =>
@@ -87,7 +93,7 @@ function withImports(chart: Chart): Chart {
       const [child, parent] =
         typeof wish === 'string'
           ? [`exports.${wish}`, '.']
-          : [String((wish as ValueMap).child), String((wish as ValueMap).parent)]
+          : [String((wish as ValueMap | null)?.child), String((wish as ValueMap | null)?.parent)]
       const found = valueAt(values, `${dependency.alias || dependency.name}.${child}`)
       if (isMap(found)) layOver(imported, nested(parent, copyOf(found)) as Table, MERGING)
     }

@@ -59,3 +59,28 @@ test('templates print what the real program prints, and are refused in its words
   expect(known.length).toBeGreaterThan(600)
   expect(known.map(([template]) => [template, printed(template)])).toEqual(known)
 })
+
+test.each([
+  ['{{ define "a" }}{{ template "a" . }}{{ end }}{{ template "a" . }}', 'exceeded maximum template depth'],
+  ['{{ $t := "{{ tpl . . }}" }}{{ tpl $t $t }}', 'error calling tpl'],
+  ['{{ $d := dict }}{{ $_ := set $d "d" $d }}{{ toYaml $d }}', 'error calling toYaml: runtime error'],
+  ['{{ $d := dict }}{{ $_ := set $d "d" $d }}{{ $d }}', 'runtime error'],
+  ['{{ until 100000000000 }}', "exceed kubefold's limit"],
+  ['{{ range 100000000000 }}{{ end }}', "exceed kubefold's limit"],
+  ['{{ $m := .Values.absent }}{{ set $m "k" 1 }}', 'assignment to entry in nil map'],
+  ['{{ if false }}{{ $y := 1 }}{{ else }}{{ $y }}{{ end }}', 'undefined variable: $y'],
+  ['{{ indent -1 "a" }}', 'negative Repeat count'],
+  ['{{ urlParse "http://a/%zz" }}', 'invalid URL escape "%zz"'],
+])('%s fails with the file and line', (template, cause) => {
+  const output = printed(`\n${template}`)
+  expect(output).toMatch(/^Error: .*t\/templates\/x\.yaml:2:/)
+  expect(output).toContain(cause)
+})
+
+test('a pattern with nested repetition does not backtrack', () => {
+  expect(printed(`{{ regexMatch "^(a+)+$" "${'a'.repeat(60)}!" }}`)).toBe('false')
+})
+
+test('htpasswd returns the user and a string in the format of a bcrypt hash', () => {
+  expect(printed('{{ htpasswd "u" "p" }}')).toMatch(/^u:\$2a\$10\$[./A-Za-z0-9]{53}$/)
+})

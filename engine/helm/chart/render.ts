@@ -8,13 +8,23 @@ import { encodeBase64, utf8Bytes } from '../../std/base64.ts'
 import type { Draw } from '../../std/draw.ts'
 import { BUILT_IN } from '../../std/go-template/built-in.ts'
 import { type Functions, functions } from '../../std/go-template/call.ts'
-import { addTemplate, execute, type TemplateSet } from '../../std/go-template/execute.ts'
+import {
+  addDefinitions,
+  addTemplate,
+  execute,
+  executeDefinition,
+  parseFor,
+  type TemplateSet,
+} from '../../std/go-template/execute.ts'
 import { type Fault, fail, isFault, orFault } from '../../std/go-template/fault.ts'
-import { int, isMap, METHODS, TYPE, typed, type Value, type ValueMap } from '../../std/go-template/values.ts'
+import type { Definition } from '../../std/go-template/parse.ts'
+import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../std/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
+import { rememberedByText } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { chanceFrom } from '../functions/chance.ts'
+import { asChartValues } from '../functions/chart-values.ts'
 import { COLLECTIONS } from '../functions/collections.ts'
 import { datesAt } from '../functions/dates.ts'
 import { FORMATS } from '../functions/formats.ts'
@@ -22,6 +32,7 @@ import { NUMBERS } from '../functions/numbers.ts'
 import { PATTERNS } from '../functions/patterns.ts'
 import { TEXTS } from '../functions/texts.ts'
 import { type Chart, type Files, isLibrary, metadataValue } from './chart.ts'
+import { globPattern } from './glob.ts'
 
 /** What templates can learn about the world. */
 export interface Surroundings {
@@ -54,28 +65,45 @@ const ROOT = 'gotpl'
 
 const STEADY: Functions = { ...BUILT_IN, ...TEXTS, ...NUMBERS, ...COLLECTIONS, ...FORMATS, ...PATTERNS }
 
-/** Functions that look into the templates around them. How deep each template is inside of itself is counted. */
-function setWith(definitions: TemplateSet['definitions'], others: Functions, depths: Map<string, number>): TemplateSet {
-  const include = (name: string, data: Value): string => {
+/** Runs `run` with more definitions in the set, and then restores the set. */
+function withDefinitions(set: TemplateSet, added: readonly Definition[], run: () => string): string {
+  const previous = added.map(({ name }) => [name, set.definitions.get(name)] as const)
+  addDefinitions(set, added)
+  try {
+    return run()
+  } finally {
+    for (const [name, definition] of previous)
+      if (definition) set.definitions.set(name, definition)
+      else set.definitions.delete(name)
+  }
+}
+
+/** A template set with `include` and `tpl`, the two functions that need the set itself. */
+function setWith(others: Functions): TemplateSet {
+  const depths = new Map<string, number>()
+  const nested = (name: string, run: () => string): string => {
     const depth = depths.get(name) ?? 0
     if (depth > MOST_NESTED)
       return fail(`rendering template has a nested reference name: ${name}: unable to execute template`)
     depths.set(name, depth + 1)
-    const text = execute(set, name, data)
+    const text = run()
     depths.set(name, depth)
     return text
   }
-  /** A text out of the values that is a template itself. It sees all that the caller sees. */
+  const include = (name: string, data: Value): string => nested(name, () => execute(set, name, data))
+  const parse = rememberedByText((text) => orFault(() => parseFor(set, ROOT, text)))
+  /** Renders a string as a template. It sees the chart's named templates; those that it defines end with it. */
   const tpl = (text: string, data: Value): string => {
-    const inner = setWith(new Map(definitions), others, depths)
-    const unread = orFault(() => addTemplate(inner, ROOT, text))
-    if (isFault(unread)) return fail(`cannot parse template ${goQuote(text)}: ${unread.fault}`, unread)
-    const printed = orFault(() => execute(inner, ROOT, data))
+    const parsed = parse(text)
+    if (isFault(parsed)) return fail(`cannot parse template ${goQuote(text)}: ${parsed.fault}`, parsed)
+    const printed = orFault(() =>
+      nested(ROOT, () => withDefinitions(set, parsed, () => executeDefinition(set, parsed[0]!, data))),
+    )
     if (!isFault(printed)) return printed.replaceAll('<no value>', '')
     return fail(`error during tpl function execution for ${goQuote(text)}: ${printed.fault}`, printed)
   }
   const own = functions({ 'include(string, any) string': include, 'tpl(string, any) string': tpl })
-  const set: TemplateSet = { definitions, functions: { ...others, ...own }, missingKey: 'zero' }
+  const set: TemplateSet = { definitions: new Map(), functions: { ...others, ...own }, missingKey: 'zero' }
   return set
 }
 
@@ -88,18 +116,10 @@ function emptySet({ draw, nowUnix, lookup, isLint = false }: Surroundings): Temp
     'fail(string) string': (message: string) => (isLint ? '' : ownWords(message)),
     'getHostByName(string) string': () => '',
   })
-  return setWith(new Map(), { ...STEADY, ...datesAt(nowUnix), ...chanceFrom(draw, nowUnix), ...own }, new Map())
+  return setWith({ ...STEADY, ...datesAt(nowUnix), ...chanceFrom(draw, nowUnix), ...own })
 }
 
 // ---- what a template sees ----------------------------------------------------------------------
-
-const globOf = (pattern: string): RegExp => {
-  const source = pattern.replace(/[.+^$()|\\]/g, '\\$&').replace(/\*\*|\*|\?|\{([^}]*)\}/g, (found, words?: string) => {
-    if (words !== undefined) return `(?:${words.replaceAll(',', '|')})`
-    return found === '**' ? '.*' : found === '*' ? '[^/]*' : '[^/]'
-  })
-  return new RegExp(`^${source}$`, 's')
-}
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
@@ -109,17 +129,25 @@ const asTable = (files: Files, write: (text: string) => string): string =>
     '',
   )
 
+const fileText = (files: Files, path: string): string => (Object.hasOwn(files, path) ? files[path]! : '')
+
+/** An invalid glob matches every file, as in Helm. */
+function filesMatching(files: Files, glob: string): Files {
+  const pattern = globPattern(glob)
+  return pattern ? Object.fromEntries(Object.entries(files).filter(([path]) => pattern.matches(path))) : files
+}
+
 const filesValue = (files: Files): Value => ({
   ...files,
   [TYPE]: 'engine.files',
   [METHODS]: functions({
-    'Get(string) string': (path: string) => files[path] ?? '',
-    'GetBytes(string) string': (path: string) => files[path] ?? '',
-    'Glob(string) any': (pattern: string) =>
-      filesValue(Object.fromEntries(Object.entries(files).filter(([path]) => globOf(pattern).test(path)))),
+    'Get(string) string': (path: string) => fileText(files, path),
+    'GetBytes(string) string': (path: string) => fileText(files, path),
+    'Glob(string) any': (glob: string) => filesValue(filesMatching(files, glob)),
     'AsConfig() string': () => asTable(files, (text) => text),
     'AsSecrets() string': () => asTable(files, (text) => encodeBase64(utf8Bytes(text))),
-    'Lines(string) strings': (path: string) => (files[path] ? files[path].replace(/\n$/, '').split('\n') : []),
+    'Lines(string) strings': (path: string) =>
+      fileText(files, path) ? fileText(files, path).replace(/\n$/, '').split('\n') : [],
   }),
 })
 
@@ -143,7 +171,7 @@ function renderables(
     ...shared,
     Chart: metadataValue(chart, isRoot),
     Files: filesValue(chart.files),
-    Values: isMap(values) ? (isRoot ? typed({ ...values }, 'common.Values') : values) : {},
+    Values: asChartValues(isMap(values) ? values : {}),
     Subcharts: parts,
   }
   for (const part of chart.parts) {

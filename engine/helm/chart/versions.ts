@@ -106,7 +106,6 @@ const within = (version: Version, from: Version, to: Version): boolean =>
 
 function holds(wish: Wish, version: Version): boolean {
   const { operator, version: wanted, said } = wish
-  if (version.prerelease !== '' && wanted.prerelease === '') return false
   const order = compareVersions(version, wanted)
   const isInside = said === 0 || within(version, wanted, next(wanted, said - 1))
   switch (operator) {
@@ -128,9 +127,14 @@ function holds(wish: Wish, version: Version): boolean {
     case '^':
       return said === 0 || within(version, wanted, next(wanted, caretPlace(wish)))
     default:
+      if (said === 3 && wanted.major + wanted.minor + wanted.patch === 0) return order >= 0
       return said === 0 || within(version, wanted, next(wanted, Math.min(1, said - 1)))
   }
 }
 
+/** One comparison with a prerelease admits prereleases for its whole group: `>=1.19.0-0 <2`. */
+const admitsPrerelease = (group: readonly Wish[], version: Version): boolean =>
+  version.prerelease === '' || group.some((comparison) => comparison.version.prerelease !== '')
+
 export const satisfies = (constraint: Constraint, version: Version): boolean =>
-  constraint.some((wishes) => wishes.every((wish) => holds(wish, version)))
+  constraint.some((wishes) => admitsPrerelease(wishes, version) && wishes.every((wish) => holds(wish, version)))

@@ -2,13 +2,15 @@
  * What charts draw: passwords, names, keys and certificates. Each draw of a render is another one, and the same world draws the same.
  *
  * Upstream: github.com/Masterminds/sprig/v3 (strings.go, crypto.go)
- * Left out: certificates are not signed (see certificate.ts); `bcrypt`, `htpasswd`, `derivePassword`, `encryptAES`, `decryptAES`.
+ * Left out: certificates are not signed (see certificate.ts); `bcrypt` and `htpasswd` return a random string in the format of a
+ * bcrypt hash, which no password matches; `derivePassword`, `encryptAES` and `decryptAES` fail as not modelled.
  */
-import { encodeBase64 } from '../../std/base64.ts'
+import { encodeBase64, textOfUtf8 } from '../../std/base64.ts'
+import { strictBase64 } from '../../std/bytes.ts'
 import { certificateText, pemText, readCertificate } from '../../std/certificate.ts'
 import type { Draw } from '../../std/draw.ts'
 import { type Functions, functions } from '../../std/go-template/call.ts'
-import { fail } from '../../std/go-template/fault.ts'
+import { checkLength, fail } from '../../std/go-template/fault.ts'
 import { isMap, TYPE, type Value } from '../../std/go-template/values.ts'
 import type { Millis } from '../../std/time.ts'
 import { countOf } from './numbers.ts'
@@ -28,9 +30,10 @@ interface Dice {
 const lettersOf =
   ({ roll }: Dice, alphabet: string) =>
   (count: number): string =>
-    Array.from({ length: count }, () => alphabet[roll(alphabet.length)]).join('')
+    Array.from({ length: checkLength(count) }, () => alphabet[roll(alphabet.length)]).join('')
 
-const bytesOf = ({ roll }: Dice, count: number): readonly number[] => Array.from({ length: count }, () => roll(256))
+const bytesOf = ({ roll }: Dice, count: number): readonly number[] =>
+  Array.from({ length: checkLength(count) }, () => roll(256))
 
 function uuid(dice: Dice): string {
   const bytes = [...bytesOf(dice, 16)]
@@ -64,9 +67,26 @@ function certificate(dice: Dice, { commonName, names = [], days, issuer }: Wish)
 }
 
 const commonNameOf = (authority: Value): string =>
-  (isMap(authority) && readCertificate(textOf(authority.Cert))?.commonName) || fail('unable to parse CA certificate')
+  isMap(authority) && textOf(authority.Cert).includes('-----BEGIN ')
+    ? (readCertificate(textOf(authority.Cert))?.commonName ?? '')
+    : fail('unable to parse CA certificate')
 
-const NOT_MODELLED = ['bcrypt', 'htpasswd', 'derivePassword', 'encryptAES', 'decryptAES', 'buildCustomCert']
+function decodePem(base64: string, what: string): string {
+  const bytes = strictBase64(base64)
+  return 'corruptAt' in bytes ? fail(`unable to decode base64 ${what}`) : textOfUtf8(bytes)
+}
+
+function customCertificate(cert: string, key: string): Value {
+  const [Cert, Key] = [decodePem(cert, 'certificate'), decodePem(key, 'private key')]
+  return Cert.includes('-----BEGIN ')
+    ? { Cert, Key, [TYPE]: 'sprig.certificate' }
+    : fail('unable to decode certificate')
+}
+
+/** The salt and the digest have 53 characters together. */
+const bcryptPlaceholder = (dice: Dice): string => `$2a$10$${lettersOf(dice, `./${LETTERS}${DIGITS}`)(53)}`
+
+const NOT_MODELLED = ['derivePassword', 'encryptAES', 'decryptAES']
 
 export function chanceFrom(draw: Draw, now: Millis): Functions {
   let rolled = 0
@@ -78,12 +98,15 @@ export function chanceFrom(draw: Draw, now: Millis): Functions {
       days,
       issuer: commonNameOf(authority),
     })
+  const selfSigned = (name: string, addresses: Value, names: Value, days: number): Value =>
+    certificate(dice, { commonName: name, names: [...textsOf(names), ...textsOf(addresses)], days })
   return functions({
     'randAlphaNum(int) string': lettersOf(dice, LETTERS + DIGITS),
     'randAlpha(int) string': lettersOf(dice, LETTERS),
     'randNumeric(int) string': lettersOf(dice, DIGITS),
     'randAscii(int) string': lettersOf(dice, ASCII),
-    'randInt(int, int) int': (from: number, to: number) => from + dice.roll(to - from),
+    'randInt(int, int) int': (from: number, to: number) =>
+      to > from ? from + dice.roll(to - from) : fail('invalid argument to Intn'),
     'randBytes(int) string': (count: number) => encodeBase64(bytesOf(dice, count)),
     'shuffle(string) string': (text: string) => shuffled(dice, text),
     'uuidv4() string': () => uuid(dice),
@@ -95,9 +118,14 @@ export function chanceFrom(draw: Draw, now: Millis): Functions {
     'genCA(string, int) any': (commonName: string, days: number) => certificate(dice, { commonName, days }),
     'genCAWithKey(string, int, string) any': (commonName: string, days: number) =>
       certificate(dice, { commonName, days }),
-    'genSelfSignedCert(string, list, list, int) any': (name: string, addresses: Value, names: Value, days: number) =>
-      certificate(dice, { commonName: name, names: [...textsOf(names), ...textsOf(addresses)], days }),
+    'genSelfSignedCert(string, list, list, int) any': selfSigned,
+    'genSelfSignedCertWithKey(string, list, list, int, string) any': selfSigned,
     'genSignedCert(string, list, list, int, any) any': signed,
+    'genSignedCertWithKey(string, list, list, int, any, string) any': signed,
+    'buildCustomCert(string, string) any': customCertificate,
+    'bcrypt(string) string': () => bcryptPlaceholder(dice),
+    'htpasswd(string, string) string': (user: string) =>
+      user.includes(':') ? `invalid username: ${user}` : `${user}:${bcryptPlaceholder(dice)}`,
     ...Object.fromEntries(NOT_MODELLED.map((name) => [`${name}(...any) any`, () => fail(`${name} is not modelled`)])),
   })
 }

@@ -3,7 +3,7 @@
  *
  * Upstream: github.com/Masterminds/sprig/v3 (dict.go, list.go, defaults.go, reflect.go), dario.cat/mergo
  */
-import { functions } from '../../std/go-template/call.ts'
+import { functions, NIL_MAP } from '../../std/go-template/call.ts'
 import { fail } from '../../std/go-template/fault.ts'
 import {
   goTypeOf,
@@ -12,20 +12,41 @@ import {
   isMap,
   isObject,
   isTrue,
+  nilIfEmpty,
+  TYPE,
   typed,
   type Value,
   type ValueMap,
 } from '../../std/go-template/values.ts'
 import { sortedKeysOf } from '../../std/tree.ts'
+import { asChartValues, CHART_VALUES } from './chart-values.ts'
 import { countOf } from './numbers.ts'
 import { textOf, textsOf } from './texts.ts'
 
 type Map = Record<string, Value>
 
-export const deepCopy = (value: Value): Value => {
-  if (isList(value)) return value.map(deepCopy)
-  if (!isMap(value) || isObject(value)) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, deepCopy(item)]))
+const symbolsOf = (value: object): object =>
+  Object.fromEntries(Object.getOwnPropertySymbols(value).map((key) => [key, Reflect.get(value, key)]))
+
+/** Keeps the Go type and the methods, so that `(deepCopy $).Files.Get` works. */
+export function deepCopy(value: Value): Value {
+  if (isList(value)) return Object.assign(value.map(deepCopy), symbolsOf(value))
+  if (!isMap(value) || isObject(value) || value[TYPE] === 'engine.files') return value
+  const copy = Object.fromEntries(Object.entries(value).map(([key, item]) => [key, deepCopy(item)]))
+  const type = value[TYPE]
+  if (type === CHART_VALUES) return asChartValues(copy)
+  return type === undefined ? copy : typed(copy, type)
+}
+
+const NIL_POINTER = 'runtime error: invalid memory address or nil pointer dereference'
+
+/** Plain assignment would treat the key `__proto__` as the prototype. */
+function assign(map: Map, key: string, value: Value): Map {
+  if (map === NIL_MAP) return fail('assignment to entry in nil map')
+  if (key === '__proto__')
+    return Object.defineProperty(map, key, { value, enumerable: true, writable: true, configurable: true })
+  map[key] = value
+  return map
 }
 
 function same(a: Value, b: Value): boolean {
@@ -42,14 +63,14 @@ const includes = (list: readonly Value[], wanted: Value): boolean => list.some((
 export function kindOf(value: Value): string {
   if (value === null || value === undefined) return 'invalid'
   if (isList(value)) return 'slice'
-  if (isMap(value)) return isObject(value) ? 'struct' : 'map'
+  if (isMap(value)) return !isObject(value) ? 'map' : goTypeOf(value).startsWith('*') ? 'ptr' : 'struct'
   return goTypeOf(value)
 }
 
 const ofList =
   <Result>(verb: string, use: (list: readonly Value[], ...others: readonly Value[]) => Result) =>
   (value: Value, ...others: readonly Value[]): Result =>
-    isList(value) ? use(value, ...others) : fail(`Cannot ${verb} ${kindOf(value)}`)
+    isList(value) ? use(value, ...others) : fail(value === null ? NIL_POINTER : `Cannot ${verb} ${kindOf(value)}`)
 
 /** `first` and `mustFirst` differ in how they fail, which a template cannot tell. */
 const withMust = (table: Parameters<typeof functions>[0]): Parameters<typeof functions>[0] => ({
@@ -69,39 +90,44 @@ const uniqueOf = (list: readonly Value[]): readonly Value[] =>
 function sliced(list: readonly Value[], from: Value, to: Value): Value {
   if (list.length === 0) return null
   const [begin, end] = [countOf(from), to === undefined ? list.length : countOf(to)]
-  if (end > list.length || begin > end) return fail('reflect.Value.Slice: slice index out of bounds')
+  if (begin < 0 || end > list.length || begin > end) return fail('reflect.Value.Slice: slice index out of bounds')
   return list.slice(begin, end)
 }
 
 function chunks(size: number, value: Value): readonly Value[] {
   const list = isList(value) ? value : fail(`Cannot chunk type ${kindOf(value)}`)
+  if (size <= 0) return fail('runtime error: makeslice: len out of range')
   const count = Math.ceil(list.length / size)
   const cut = Array.from({ length: count }, (_item, at) => list.slice(at * size, (at + 1) * size))
   return typed(cut, '[][]interface {}')
 }
 
 function joined(...lists: readonly Value[]): Value {
-  return lists.flatMap((list) => (isList(list) ? list : fail(`Cannot concat type ${kindOf(list)} as list`)))
+  if (lists.includes(null)) return fail(NIL_POINTER)
+  return nilIfEmpty(lists.flatMap((list) => (isList(list) ? list : fail(`Cannot concat type ${kindOf(list)} as list`))))
 }
 
 function dictionary(...pairs: readonly Value[]): Value {
   const map: Map = {}
-  for (let at = 0; at < pairs.length; at += 2) map[textOf(pairs[at])] = at + 1 < pairs.length ? pairs[at + 1] : ''
+  for (let at = 0; at < pairs.length; at += 2)
+    assign(map, textOf(pairs[at]), at + 1 < pairs.length ? pairs[at + 1] : '')
   return map
 }
 
-/** Fills what is empty in the first map; with `overwrites` what the others say counts. */
+/** Fills the empty entries of `into`, or with `overwrites` replaces entries. As in mergo, nested maps are shared, not copied. */
 function mergeInto(into: Map, from: ValueMap, overwrites: boolean): void {
-  for (const key of Object.keys(from)) {
-    const [here, there] = [into[key], from[key]]
-    if (isMap(here) && isMap(there)) mergeInto(here as Map, there, overwrites)
-    else if (overwrites || !isTrue(here)) into[key] = deepCopy(there)
+  if (into === from) return
+  for (const [key, there] of Object.entries(from)) {
+    const here = Object.hasOwn(into, key) ? into[key] : undefined
+    if (isMap(here) && isMap(there) && !isObject(here)) mergeInto(here as Map, there, overwrites)
+    else if (overwrites || (there !== null && !isTrue(here))) assign(into, key, there)
   }
 }
 
 const merging =
   (overwrites: boolean) =>
-  (into: Map, ...others: readonly ValueMap[]): Value => {
+  (first: Map, ...others: readonly ValueMap[]): Value => {
+    const into = first === NIL_MAP ? {} : first
     for (const other of others) mergeInto(into, other, overwrites)
     return into
   }
@@ -112,7 +138,9 @@ function dig(...words: readonly Value[]): Value {
   let here = map
   for (const key of words.slice(0, -2)) {
     if (goTypeOf(here) !== 'map[string]interface {}')
-      return fail(`interface conversion: interface {} is ${goTypeOf(here)}, not map[string]interface {}`)
+      return fail(
+        `interface conversion: interface {} is ${here == null ? 'nil' : goTypeOf(here)}, not map[string]interface {}`,
+      )
     const inside = here as ValueMap
     if (!Object.hasOwn(inside, textOf(key))) return otherwise
     here = inside[textOf(key)]
@@ -127,7 +155,7 @@ const LISTS = functions(
     'prepend(any, any) list': ofList('prepend on type', (list, item) => [item, ...list]),
     'first(any) any': ofList('find first on type', (list) => list[0] ?? null),
     'last(any) any': ofList('find last on type', (list) => list.at(-1) ?? null),
-    'rest(any) list': ofList('find rest on type', (list) => list.slice(1)),
+    'rest(any) list': ofList('find rest on type', (list) => (list.length === 0 ? nilIfEmpty(list) : list.slice(1))),
     'initial(any) list': ofList('find initial on type', (list) => list.slice(0, -1)),
     'reverse(any) list': ofList('find reverse on type', (list) => list.toReversed()),
     'uniq(any) list': ofList('find uniq on type', uniqueOf),
@@ -140,7 +168,8 @@ const LISTS = functions(
     'chunk(int, any) any': chunks,
     'merge(map, ...map) any': merging(false),
     'mergeOverwrite(map, ...map) any': merging(true),
-    'deepCopy(any) any': deepCopy,
+    'deepCopy(any) any': (value: Value) =>
+      value === null ? fail('reflect: call of reflect.Value.Type on zero Value') : deepCopy(value),
   }),
 )
 
@@ -153,7 +182,7 @@ const MORE = functions({
   'sortAlpha(any) strings': (value: Value) => (isList(value) ? textsOf(value).toSorted() : [textOf(value)]),
   'dict(...any) map': dictionary,
   'get(map, string) any': (map: ValueMap, key: string) => (Object.hasOwn(map, key) ? map[key] : ''),
-  'set(map, string, any) map': (map: Map, key: string, value: Value) => Object.assign(map, { [key]: value }),
+  'set(map, string, any) map': assign,
   'unset(map, string) map': (map: Map, key: string) => {
     delete map[key]
     return map

@@ -2,10 +2,10 @@
  * YAML and JSON inside of templates, addresses, paths, sums and versions.
  *
  * Upstream: helm.sh/helm/v4/pkg/engine/funcs.go, github.com/Masterminds/sprig/v3 (url.go, semver.go, crypto.go)
- * Left out: TOML, `sha512sum`, durations as numbers.
+ * Left out: `fromToml`.
  */
-import { utf8Bytes } from '../../std/base64.ts'
-import { sha1, sha256 } from '../../std/digests.ts'
+import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
+import { sha1, sha256, sha512 } from '../../std/digests.ts'
 import { type Functions, functions } from '../../std/go-template/call.ts'
 import { fail } from '../../std/go-template/fault.ts'
 import {
@@ -32,6 +32,7 @@ import {
   type Version,
   versionText,
 } from '../chart/versions.ts'
+import { mustToToml, toToml } from './toml.ts'
 
 /** What was written down, as JSON is read into a template: every number is a float64. */
 export function fromJson(tree: Tree): Value {
@@ -46,6 +47,13 @@ const yamlOf = (value: Value): string => formatYaml(toTree(value)).replace(/\n$/
 /** Lists stand further right than their key. */
 const prettyYamlOf = (value: Value): string => formatYaml(toTree(value), { indentsLists: true }).replace(/\n$/, '')
 
+/** A symbol, so that no decoded map can be mistaken for an error. */
+const ERROR = Symbol('decode error')
+
+interface DecodeError {
+  readonly [ERROR]: string
+}
+
 const MAP = 'map[string]interface {}'
 const LIST = '[]interface {}'
 
@@ -55,32 +63,27 @@ const wrongKind = (value: Value, wanted: string): string =>
   `json: cannot unmarshal ${kindOfJson(value)} into Go value of type ${wanted}`
 
 /** What went wrong is in the answer, and the template goes on. */
-function readYaml(
-  text: string,
-  isWanted: (value: Value) => boolean,
-  wanted: string,
-): Value | { readonly problem: string } {
+function readYaml(text: string, isWanted: (value: Value) => boolean, wanted: string): Value | DecodeError {
   const read = parseYaml(text, { allowsRepeated: true })
-  if (!read.ok) return { problem: `error converting YAML to JSON: yaml: ${read.problem.says}` }
+  if (!read.ok) return { [ERROR]: `error converting YAML to JSON: yaml: ${read.problem.says}` }
   const value = fromJson(read.value)
   if (value === null || isWanted(value)) return value
-  return { problem: `error unmarshaling JSON: while decoding JSON: ${wrongKind(value, wanted)}` }
+  return { [ERROR]: `error unmarshaling JSON: while decoding JSON: ${wrongKind(value, wanted)}` }
 }
 
-const isProblem = (value: unknown): value is { readonly problem: string } =>
-  typeof value === 'object' && value !== null && Object.keys(value).length === 1 && 'problem' in value
+const isProblem = (value: unknown): value is DecodeError =>
+  typeof value === 'object' && value !== null && ERROR in value
 
-function jsonOrProblem(text: string): Value | { readonly problem: string } {
+function jsonOrProblem(text: string): Value | DecodeError {
   const read = parseJson(text)
-  return 'problem' in read ? { problem: String(read.problem) } : fromJson(read.value as Tree)
+  return 'problem' in read ? { [ERROR]: String(read.problem) } : fromJson(read.value as Tree)
 }
 
-const ofKind = (read: Value | { readonly problem: string }, isWanted: (value: Value) => boolean, wanted: string) =>
-  isProblem(read) || read === null || isWanted(read) ? read : { problem: wrongKind(read, wanted) }
+const ofKind = (read: Value | DecodeError, isWanted: (value: Value) => boolean, wanted: string) =>
+  isProblem(read) || read === null || isWanted(read) ? read : { [ERROR]: wrongKind(read, wanted) }
 
-const asMap = (read: Value | { readonly problem: string }): Value =>
-  isProblem(read) ? { Error: read.problem } : (read ?? {})
-const asList = (read: Value | { readonly problem: string }): Value => (isProblem(read) ? [read.problem] : (read ?? []))
+const asMap = (read: Value | DecodeError): Value => (isProblem(read) ? { Error: read[ERROR] } : (read ?? {}))
+const asList = (read: Value | DecodeError): Value => (isProblem(read) ? [read[ERROR]] : (read ?? []))
 
 /** encoding/json without the escapes that are meant for web pages. */
 const rawJson = (value: Value): string =>
@@ -111,11 +114,18 @@ const PATHS = {
 
 const ADDRESS = /^(?:([a-zA-Z][\w+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s
 
+function unescapePath(path: string, url: string): string {
+  const invalid = /%(?![\da-f]{2}).{0,2}/i.exec(path)?.[0]
+  if (invalid) return fail(`unable to parse url: parse ${goQuote(url)}: invalid URL escape ${goQuote(invalid)}`)
+  const byteOf = (hex: string): number => Number.parseInt(hex, 16)
+  return path.replace(/(?:%[\da-f]{2})+/gi, (escapes) => textOfUtf8(escapes.split('%').slice(1).map(byteOf)))
+}
+
 function parseAddress(text: string): Value {
   const [, scheme = '', userinfo = '', host = '', rest = '', query = '', fragment = ''] = ADDRESS.exec(text)!
   const isOpaque = scheme !== '' && host === '' && !rest.startsWith('/')
   const hostname = host.replace(/:\d*$/, '').replace(/^\[|\]$/g, '')
-  const path = isOpaque ? '' : decodeURIComponent(rest)
+  const path = isOpaque ? '' : unescapePath(rest, text)
   return { scheme, userinfo, host, hostname, path, query, opaque: isOpaque ? rest : '', fragment }
 }
 
@@ -152,6 +162,11 @@ function versionValue(version: Version): Value {
       'Original() string': () => original,
       'String() string': () => versionText(version),
       'Compare(any) int': (value: Value) => compareVersions(version, other(value)),
+      'IncMajor() any': () => versionValue(versionIn(`${major + 1}.0.0`)),
+      'IncMinor() any': () => versionValue(versionIn(`${major}.${minor + 1}.0`)),
+      'IncPatch() any': () => versionValue(versionIn(`${major}.${minor}.${prerelease ? patch : patch + 1}`)),
+      'LessThanEqual(any) bool': (value: Value) => compareVersions(version, other(value)) <= 0,
+      'GreaterThanEqual(any) bool': (value: Value) => compareVersions(version, other(value)) >= 0,
       'Equal(any) bool': (value: Value) => compareVersions(version, other(value)) === 0,
       'LessThan(any) bool': (value: Value) => compareVersions(version, other(value)) < 0,
       'GreaterThan(any) bool': (value: Value) => compareVersions(version, other(value)) > 0,
@@ -173,61 +188,43 @@ function adler32(text: string): string {
   return String(b * 65_536 + a)
 }
 
-const notModelled = (...names: readonly string[]): Functions =>
-  functions(Object.fromEntries(names.map((name) => [`${name}(...any) any`, () => fail(`${name} is not modelled`)])))
-
-export const FORMATS: Functions = {
-  ...functions({
-    'toYaml(any) string': yamlOf,
-    'mustToYaml(any) string': yamlOf,
-    'toYamlPretty(any) string': prettyYamlOf,
-    'fromYaml(string) map': (text: string) => asMap(readYaml(text, isMap, MAP)),
-    'fromYamlArray(string) list': (text: string) => asList(readYaml(text, isList, LIST)),
-    'toJson(any) string': (value: Value) => goJsonOf(toTree(value)),
-    'mustToJson(any) string': (value: Value) => goJsonOf(toTree(value)),
-    'toPrettyJson(any) string': (value: Value) => goJsonOf(toTree(value), { indent: '  ' }),
-    'mustToPrettyJson(any) string': (value: Value) => goJsonOf(toTree(value), { indent: '  ' }),
-    'toRawJson(any) string': rawJson,
-    'mustToRawJson(any) string': rawJson,
-    'fromJson(string) map': (text: string) => asMap(ofKind(jsonOrProblem(text), isMap, MAP)),
-    'fromJsonArray(string) list': (text: string) => asList(ofKind(jsonOrProblem(text), isList, LIST)),
-    'mustFromJson(string) any': (text: string) => {
-      const read = jsonOrProblem(text)
-      return isProblem(read) ? fail(read.problem) : read
-    },
-    'base(string) string': PATHS.base,
-    'dir(string) string': PATHS.dir,
-    'clean(string) string': PATHS.clean,
-    'ext(string) string': PATHS.ext,
-    'isAbs(string) bool': (path: string) => path.startsWith('/'),
-    'osBase(string) string': PATHS.base,
-    'osDir(string) string': PATHS.dir,
-    'osClean(string) string': PATHS.clean,
-    'osExt(string) string': PATHS.ext,
-    'osIsAbs(string) bool': (path: string) => path.startsWith('/'),
-    'urlParse(string) map': parseAddress,
-    'urlJoin(map) string': joinAddress,
-    'semver(string) any': (text: string) => versionValue(versionIn(text)),
-    'semverCompare(string, string) bool': compared,
-    'sha1sum(string) string': (text: string) => sha1(text),
-    'sha256sum(string) string': sha256,
-    'adler32sum(string) string': adler32,
-  }),
-  ...notModelled(
-    'sha512sum',
-    'toToml',
-    'mustToToml',
-    'fromToml',
-    'mustToDuration',
-    'durationSeconds',
-    'durationMilliseconds',
-    'durationMicroseconds',
-    'durationNanoseconds',
-    'durationMinutes',
-    'durationHours',
-    'durationDays',
-    'durationWeeks',
-    'durationRoundTo',
-    'durationTruncateTo',
-  ),
-}
+export const FORMATS: Functions = functions({
+  'toYaml(any) string': yamlOf,
+  'mustToYaml(any) string': yamlOf,
+  'toYamlPretty(any) string': prettyYamlOf,
+  'fromYaml(string) map': (text: string) => asMap(readYaml(text, isMap, MAP)),
+  'fromYamlArray(string) list': (text: string) => asList(readYaml(text, isList, LIST)),
+  'toJson(any) string': (value: Value) => goJsonOf(toTree(value)),
+  'mustToJson(any) string': (value: Value) => goJsonOf(toTree(value)),
+  'toPrettyJson(any) string': (value: Value) => goJsonOf(toTree(value), { indent: '  ' }),
+  'mustToPrettyJson(any) string': (value: Value) => goJsonOf(toTree(value), { indent: '  ' }),
+  'toRawJson(any) string': rawJson,
+  'mustToRawJson(any) string': rawJson,
+  'fromJson(string) map': (text: string) => asMap(ofKind(jsonOrProblem(text), isMap, MAP)),
+  'fromJsonArray(string) list': (text: string) => asList(ofKind(jsonOrProblem(text), isList, LIST)),
+  'mustFromJson(string) any': (text: string) => {
+    const read = jsonOrProblem(text)
+    return isProblem(read) ? fail(read[ERROR]) : read
+  },
+  'base(string) string': PATHS.base,
+  'dir(string) string': PATHS.dir,
+  'clean(string) string': PATHS.clean,
+  'ext(string) string': PATHS.ext,
+  'isAbs(string) bool': (path: string) => path.startsWith('/'),
+  'osBase(string) string': PATHS.base,
+  'osDir(string) string': PATHS.dir,
+  'osClean(string) string': PATHS.clean,
+  'osExt(string) string': PATHS.ext,
+  'osIsAbs(string) bool': (path: string) => path.startsWith('/'),
+  'urlParse(string) map': parseAddress,
+  'urlJoin(map) string': joinAddress,
+  'semver(string) any': (text: string) => versionValue(versionIn(text)),
+  'semverCompare(string, string) bool': compared,
+  'sha1sum(string) string': (text: string) => sha1(text),
+  'sha256sum(string) string': sha256,
+  'adler32sum(string) string': adler32,
+  'sha512sum(string) string': sha512,
+  'toToml(any) string': toToml,
+  'mustToToml(any) string': mustToToml,
+  'fromToml(string) map': () => fail('fromToml is not modelled'),
+})

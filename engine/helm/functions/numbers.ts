@@ -5,21 +5,24 @@
  */
 
 import { functions } from '../../std/go-template/call.ts'
-import { fail } from '../../std/go-template/fault.ts'
+import { checkLength, fail } from '../../std/go-template/fault.ts'
 import { int, isInt, isWhole, printed, type Value } from '../../std/go-template/values.ts'
 
 /** cast.ToInt64: what is no number is 0. */
 export function wholeOf(value: Value): bigint {
   if (typeof value === 'bigint') return value
   if (isInt(value)) return BigInt(Number(value))
-  if (typeof value === 'number') return Number.isFinite(value) ? BigInt(Math.trunc(value)) : 0n
+  if (typeof value === 'number') return Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : -(2n ** 63n)
   if (typeof value === 'boolean') return value ? 1n : 0n
   return typeof value === 'string' ? wholeIn(value) : 0n
 }
 
 /** A zero in front says that it is octal, as in Go's own programs. */
 function wholeIn(text: string): bigint {
-  const [, sign, digits] = /^([-+]?)(0[xX][\da-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|[1-9]\d*|0)(?:\.0*)?$/.exec(text) ?? []
+  const [, sign, digits] =
+    /^([-+]?)(0[xX][\da-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|[1-9]\d*|0)(?:\.0*)?$/.exec(
+      text.replace(/(?<=\d)_(?=\d)/g, ''),
+    ) ?? []
   if (digits === undefined) return 0n
   const value = BigInt(digits.replace(/^0(?=[0-7])/, '0o'))
   return sign === '-' ? -value : value
@@ -35,7 +38,7 @@ function floatOf(value: Value): number {
 }
 
 /** A sum of decimal numbers has none of a double's dust. */
-const exact = (value: number): number => Number(value.toPrecision(15))
+const exact = (value: number): number => (Math.abs(value) < 1e14 ? Number(value.toPrecision(15)) : value)
 
 const folded =
   (step: (a: number, b: number) => number) =>
@@ -62,7 +65,7 @@ const divided = (a: Value, b: Value, rest: boolean): bigint => {
 
 function steps(from: number, to: number, by: number): readonly number[] {
   if (by === 0 || from === to || to > from !== by > 0) return []
-  return Array.from({ length: Math.ceil((to - from) / by) }, (_item, at) => from + at * by)
+  return Array.from({ length: checkLength(Math.ceil((to - from) / by)) }, (_item, at) => from + at * by)
 }
 
 const counted = (from: number, to: number, by: number): readonly Value[] => steps(from, to, by).map(int)

@@ -1,81 +1,114 @@
 /**
- * Regular expressions in charts.
+ * Regular expressions in charts. They have RE2 syntax and run in linear time.
  *
  * Upstream: github.com/Masterminds/sprig/v3/regex.go
  */
-import { goPattern } from '../../std/go-pattern.ts'
+import { RE2JS } from 're2js'
 import { functions } from '../../std/go-template/call.ts'
-import { fail, isFault, orFault } from '../../std/go-template/fault.ts'
+import { type Fault, fail, isFault } from '../../std/go-template/fault.ts'
+import { nilIfEmpty, type Value } from '../../std/go-template/values.ts'
+import { rememberedByText } from '../../std/remembered.ts'
 
-function everywhere(source: string): RegExp {
-  const pattern = goPattern(source)
-  return pattern instanceof RegExp ? new RegExp(pattern.source, `${pattern.flags}g`) : fail(pattern.problem)
-}
-
-const matches = (source: string, text: string): boolean => everywhere(source).test(text)
-
-/** Without `must` a wrong pattern is no error of the function, but an accident in it. */
-const orAccident =
-  <Args extends readonly unknown[], Result>(run: (source: string, ...args: Args) => Result) =>
-  (source: string, ...args: Args): Result => {
-    const done = orFault(() => [run(source, ...args)] as const)
-    return isFault(done) ? fail(`regexp: Compile(\`${source}\`): ${done.fault}`) : done[0]
+const compile = rememberedByText((source): RE2JS | Fault => {
+  try {
+    return RE2JS.compile(source)
+  } catch (error) {
+    return { fault: (error as Error).message }
   }
+})
 
-const found = (source: string, text: string, count: number): readonly string[] => {
-  const all = [...text.matchAll(everywhere(source))].map(([match]) => match)
-  return count < 0 ? all : all.slice(0, count)
+interface Match {
+  readonly start: number
+  readonly end: number
+  /** The whole match, then each group. */
+  readonly groups: readonly string[]
 }
 
-/** `$1`, `${1}` and `${name}`; a name goes as far as letters and digits do. */
-const replaced = (source: string, text: string, by: string): string =>
-  text.replace(everywhere(source), (...match: readonly unknown[]) => {
-    const groups = typeof match.at(-1) === 'object' ? (match.at(-1) as Record<string, string>) : {}
-    return by.replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (whole, braced?: string, bare?: string) => {
-      const name = braced ?? bare
-      if (name === undefined) return whole === '$$' ? '$' : whole
-      return /^\d+$/.test(name) ? textAt(match, Number(name)) : (groups[name] ?? '')
-    })
-  })
+/** At most `limit` matches, or all if it is negative. Like Go, it skips an empty match that directly follows another match. */
+function findAll(pattern: RE2JS, text: string, limit: number): readonly Match[] {
+  const matcher = pattern.matcher(text)
+  const matches: Match[] = []
+  while (matches.length !== limit && matcher.find()) {
+    const [start, end] = [matcher.start(), matcher.end()]
+    if (start === end && start === matches.at(-1)?.end) continue
+    const groups = Array.from({ length: pattern.groupCount() + 1 }, (_item, index) => matcher.group(index) ?? '')
+    matches.push({ start, end, groups })
+  }
+  return matches
+}
 
-/** The place and the whole text follow the groups. */
-const textAt = (match: readonly unknown[], at: number): string => {
-  const groups = match.slice(
-    0,
-    match.findIndex((part) => typeof part === 'number'),
+function replaceWith(pattern: RE2JS, text: string, replacement: (match: Match) => string): string {
+  const matches = findAll(pattern, text, -1)
+  const parts = matches.map(
+    (match, index) => text.slice(matches[index - 1]?.end ?? 0, match.start) + replacement(match),
   )
-  return String(groups[at] ?? '')
+  return parts.join('') + text.slice(matches.at(-1)?.end ?? 0)
 }
 
-function pieces(source: string, text: string, count: number): readonly string[] {
-  if (count === 0) return []
+/** Expands `$1`, `${1}`, `${name}` and `$$`. A name without braces extends over all letters and digits. */
+const replaceAll = (pattern: RE2JS, text: string, template: string): string =>
+  replaceWith(pattern, text, ({ groups }) =>
+    template.replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (_all, braced?: string, bare?: string) => {
+      const name = braced ?? bare
+      if (name === undefined) return '$'
+      return groups[Number(/^\d+$/.test(name) ? name : pattern.namedGroups()[name])] ?? ''
+    }),
+  )
+
+const replaceLiteral = (pattern: RE2JS, text: string, literal: string): string =>
+  replaceWith(pattern, text, () => literal)
+
+function split(pattern: RE2JS, text: string, limit: number): readonly string[] {
+  if (limit === 0) return []
+  if (text === '' && pattern.pattern() !== '') return ['']
   const parts: string[] = []
-  let from = 0
-  for (const { 0: match, index } of text.matchAll(everywhere(source))) {
-    if (count > 0 && parts.length === count - 1) break
-    if (match === '' && (index === 0 || index === text.length)) continue
-    parts.push(text.slice(from, index))
-    from = index + match.length
+  let [from, lastStart] = [0, 0]
+  for (const { start, end } of findAll(pattern, text, limit)) {
+    if (parts.length === limit - 1) break
+    if (end !== 0) parts.push(text.slice(from, start))
+    ;[from, lastStart] = [end, start]
   }
-  return [...parts, text.slice(from)]
+  return lastStart === text.length ? parts : [...parts, text.slice(from)]
 }
 
-const first = (source: string, text: string): string => found(source, text, 1)[0] ?? ''
-const literally = (source: string, text: string, by: string): string => text.replace(everywhere(source), () => by)
+const findTexts = (pattern: RE2JS, text: string, limit: number): readonly Value[] =>
+  nilIfEmpty(findAll(pattern, text, limit).map(({ groups }) => groups[0]))
+
+const findFirst = (pattern: RE2JS, text: string): Value => findTexts(pattern, text, 1)[0] ?? ''
+
+const hasMatch = (pattern: RE2JS, text: string): boolean => pattern.matcher(text).find()
+
+/** Whether `text` contains a match, or undefined if the pattern is invalid. */
+export function matchesPattern(source: string, text: string): boolean | undefined {
+  const pattern = compile(source)
+  return isFault(pattern) ? undefined : hasMatch(pattern, text)
+}
+
+/** Compiles the first argument of `run`. */
+const compiling =
+  (onError: (source: string, message: string) => unknown) =>
+  <Args extends readonly unknown[]>(run: (pattern: RE2JS, ...args: Args) => unknown) =>
+  (source: string, ...args: Args): unknown => {
+    const pattern = compile(source)
+    return isFault(pattern) ? onError(source, pattern.fault) : run(pattern, ...args)
+  }
+
+const orError = compiling((_source, message) => fail(message))
+const orPanic = compiling((source, message) => fail(`regexp: Compile(\`${source}\`): ${message}`))
+const orFalse = compiling(() => false)
 
 export const PATTERNS = functions({
-  'regexMatch(string, string) bool': (source: string, text: string) =>
-    goPattern(source) instanceof RegExp && matches(source, text),
-  'mustRegexMatch(string, string) bool': matches,
-  'regexFindAll(string, string, int) strings': orAccident(found),
-  'mustRegexFindAll(string, string, int) strings': found,
-  'regexFind(string, string) string': orAccident(first),
-  'mustRegexFind(string, string) string': first,
-  'regexReplaceAll(string, string, string) string': orAccident(replaced),
-  'mustRegexReplaceAll(string, string, string) string': replaced,
-  'regexReplaceAllLiteral(string, string, string) string': orAccident(literally),
-  'mustRegexReplaceAllLiteral(string, string, string) string': literally,
-  'regexSplit(string, string, int) strings': orAccident(pieces),
-  'mustRegexSplit(string, string, int) strings': pieces,
+  'regexMatch(string, string) bool': orFalse(hasMatch),
+  'mustRegexMatch(string, string) bool': orError(hasMatch),
+  'regexFindAll(string, string, int) strings': orPanic(findTexts),
+  'mustRegexFindAll(string, string, int) strings': orError(findTexts),
+  'regexFind(string, string) string': orPanic(findFirst),
+  'mustRegexFind(string, string) string': orError(findFirst),
+  'regexReplaceAll(string, string, string) string': orPanic(replaceAll),
+  'mustRegexReplaceAll(string, string, string) string': orError(replaceAll),
+  'regexReplaceAllLiteral(string, string, string) string': orPanic(replaceLiteral),
+  'mustRegexReplaceAllLiteral(string, string, string) string': orError(replaceLiteral),
+  'regexSplit(string, string, int) strings': orPanic(split),
+  'mustRegexSplit(string, string, int) strings': orError(split),
   'regexQuoteMeta(string) string': (text: string) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&'),
 })

@@ -1,11 +1,12 @@
 /**
  * What charts do with words: cut, quote, indent, join.
  *
- * Upstream: github.com/Masterminds/sprig/v3/strings.go. Left out: `wrap` in the middle of words, `abbrevboth` of short texts.
+ * Upstream: github.com/Masterminds/sprig/v3/strings.go. Left out: `abbrevboth` of short texts.
  */
 import { encodeBase64, textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import { strictBase64, utf8TextOf } from '../../std/bytes.ts'
 import { functions } from '../../std/go-template/call.ts'
+import { checkLength, fail } from '../../std/go-template/fault.ts'
 import { isList, printed, typed, type Value } from '../../std/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 
@@ -17,8 +18,14 @@ const present = (values: readonly Value[]): readonly Value[] =>
 export const textsOf = (value: Value): readonly string[] =>
   isList(value) ? present(value).map(textOf) : present([value]).map(textOf)
 
+const repeated = (count: number, text: string): string =>
+  count < 0 ? fail('strings: negative Repeat count') : text.repeat(checkLength(count))
+
+/** An empty separator splits between code points. */
+const split = (text: string, separator: string): string[] => (separator === '' ? [...text] : text.split(separator))
+
 const indented = (spaces: number, text: string): string => {
-  const pad = ' '.repeat(spaces)
+  const pad = repeated(spaces, ' ')
   return pad + text.replaceAll('\n', `\n${pad}`)
 }
 
@@ -33,8 +40,10 @@ function truncated(count: number, text: string): string {
 
 function substring(from: number, to: number, text: string): string {
   const { length } = utf8Bytes(text)
+  const end = to < 0 || to > length ? length : to
+  if (from > end) return fail(`runtime error: slice bounds out of range [${from}:${end}]`)
   if (from < 0) return cutBytes(text, 0, to)
-  return cutBytes(text, from, to < 0 || to > length ? undefined : to)
+  return cutBytes(text, from, end)
 }
 
 const trimmedOf = (text: string, letters: string): string => {
@@ -117,7 +126,7 @@ export const TEXTS = functions({
   'title(string) string': (text: string) => text.replace(/(?<![\p{L}\p{N}_])\p{L}/gu, (letter) => letter.toUpperCase()),
   'untitle(string) string': (text: string) => text.replace(/(^|\s)\S/g, (start) => start.toLowerCase()),
   'substr(int, int, string) string': substring,
-  'repeat(int, string) string': (count: number, text: string) => text.repeat(Math.max(0, count)),
+  'repeat(int, string) string': repeated,
   'trimall(string, string) string': (letters: string, text: string) => trimmedOf(text, letters),
   'trimAll(string, string) string': (letters: string, text: string) => trimmedOf(text, letters),
   'trimSuffix(string, string) string': (end: string, text: string) =>
@@ -136,11 +145,11 @@ export const TEXTS = functions({
   'camelcase(string) string': (text: string) =>
     text
       .split(/[\s_-]+/)
-      .map(capital)
+      .map((word) => capital(word.replace(/(?<=^\p{Lu})\p{Lu}+/u, (run) => run.toLowerCase())))
       .join(''),
   'wrap(int, string) string': (width: number, text: string) => wrapped(width, text, '\n'),
   'wrapWith(int, string, string) string': (width: number, separator: string, text: string) =>
-    wrapped(width, text, separator),
+    wrapped(width, text.replace(new RegExp(`[^ ]{${Math.max(1, width)}}(?=[^ ])`, 'g'), '$& '), separator),
   'contains(string, string) bool': (part: string, text: string) => text.includes(part),
   'hasPrefix(string, string) bool': (start: string, text: string) => text.startsWith(start),
   'hasSuffix(string, string) bool': (end: string, text: string) => text.endsWith(end),
@@ -160,10 +169,10 @@ export const TEXTS = functions({
   'toString(any) string': textOf,
   'toStrings(any) strings': textsOf,
   'join(string, any) string': (separator: string, value: Value) => textsOf(value).join(separator),
-  'split(string, string) map': (separator: string, text: string) => numbered(text.split(separator)),
+  'split(string, string) map': (separator: string, text: string) => numbered(split(text, separator)),
   'splitn(string, int, string) map': (separator: string, count: number, text: string) =>
     numbered(splitOnce(text, separator, count)),
-  'splitList(string, string) strings': (separator: string, text: string) => text.split(separator),
+  'splitList(string, string) strings': (separator: string, text: string) => split(text, separator),
   'b64enc(string) string': (text: string) => encodeBase64(utf8Bytes(text)),
   'b64dec(string) string': decoded,
   'b32enc(string) string': base32,
