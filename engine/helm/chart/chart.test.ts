@@ -6,7 +6,7 @@ import { isFault, orFault } from '../../std/go-template/fault.ts'
 import { manifestText } from '../manifests.ts'
 import { chartFiles, packed } from '../package.ts'
 import { capabilitiesWith, rendered } from '../render-release.ts'
-import { chartOf, type Files } from './chart.ts'
+import { chartOf, type Files, ignoring } from './chart.ts'
 
 const OPTIONS = {
   release: { name: 'r', namespace: 'default', revision: 1, isUpgrade: false },
@@ -44,4 +44,9 @@ test('a packaged subchart of a subchart is unpacked', () => {
     ...chartFiles('charts/c/charts/c.tgz', archive),
   }
   expect(template(files)).toBe('---\n# Source: c/charts/c/charts/c/templates/a.yaml\nv: 1')
+})
+
+test('.helmignore has character classes, and an invalid pattern matches nothing', () => {
+  const isIgnored = ignoring('[ab].txt\n(+\n[\n')
+  expect(['a.txt', 'c.txt'].map((path) => isIgnored(path, false))).toEqual([true, false])
 })
