@@ -107,3 +107,29 @@ test('directories of a repository are read where GitHub shows their files, each 
   expect(out).toContain('name: two-prices')
   expect(asked).toEqual([...new Set(asked)])
 })
+
+interface Overlays {
+  readonly files: Readonly<Record<string, string>>
+  readonly documents: readonly string[]
+  /** `out` has indexes into `documents`, and is empty where kustomize fails. */
+  readonly builds: Readonly<Record<string, { kustomization: string; out: number[] }>>
+}
+
+const overlays = JSON.parse(
+  readFileSync(new URL('testdata/overlays.json', import.meta.url).pathname, 'utf8'),
+) as Overlays
+
+test.each(Object.entries(overlays.builds))('%s agrees with kustomize v5.8.1', (_name, { kustomization, out }) => {
+  const files = Object.entries({ ...overlays.files, 'kustomization.yaml': kustomization })
+  const built = build(Object.fromEntries(files.map(([path, text]) => [`/work/${path}`, text])))
+  expect(built.out).toBe(out.map((index) => overlays.documents[index]).join('---\n'))
+  expect(/^error: /m.test(built.err)).toBe(out.length === 0)
+})
+
+test('a component that includes itself is an error', () => {
+  const { err } = build({
+    '/work/kustomization.yaml': 'components: [c]',
+    '/work/c/kustomization.yaml': 'kind: Component\ncomponents: [../c]',
+  })
+  expect(err).toContain("component '/work/c' includes itself")
+})

@@ -246,7 +246,10 @@ function validated(place: Place, all: readonly Resource[], kustomization: TreeMa
 
 /** A component works on what the one who uses it has. */
 function withComponent(place: Place, all: Gathered, path: string): Gathered | Refusal {
-  const gathered = gather(inside(place, path), all, 'Component')
+  const below = inside(place, path)
+  if (below.visited.includes(below.directory))
+    return refuse(`accumulating components: cycle detected: component '${below.directory}' includes itself`)
+  const gathered = gather(below, all, 'Component')
   return isRefusal(gathered) && gathered.by === 'kubectl'
     ? refuse(`accumulating components: accumulateDirectory: ${goQuote(gathered.message)}`)
     : gathered

@@ -12,7 +12,8 @@ import { baseName } from '../paths.ts'
 import { isRefusal, type Refusal, refuse, withContext } from '../refusal.ts'
 import { base64Of, contentHash, type Entry, literalEntry } from '../verbs/create/files.ts'
 import { loadFile, type Root } from './files.ts'
-import { hadName, identityOf, kindOf, newResource, type Resource, renamed, withObject } from './resource.ts'
+import { identityOf, kindOf, newResource, type Resource, renamed, withObject } from './resource.ts'
+import { hadIdentity } from './selection.ts'
 
 const textsIn = (value: unknown): readonly string[] => (isList(value) ? value.map(String) : [])
 
@@ -71,14 +72,17 @@ function entriesOf(root: Root, generator: TreeMap): readonly Entry[] | Refusal {
   return parts.find(isRefusal) ?? (parts as readonly (readonly Entry[])[]).flat()
 }
 
+/** kustomize breaks base64 into lines of 70 characters, and the name hash covers the line breaks. */
+const wrapped = (base64: string): string => (base64.length < 70 ? base64 : base64.replace(/.{1,70}/g, '$&\n'))
+
 function dataOf(kind: string, entries: readonly Entry[]): TreeMap {
   const isSecret = kind === 'Secret'
   const texts = entries.filter(({ content }) => isSecret || typeof content === 'string')
   const others = entries.filter((entry) => !texts.includes(entry))
   const table = (of: readonly Entry[], isEncoded: boolean): TreeMap =>
-    Object.fromEntries(of.map(({ key, content }) => [key, isEncoded ? base64Of(content) : String(content)]))
+    Object.fromEntries(of.map(({ key, content }) => [key, isEncoded ? wrapped(base64Of(content)) : String(content)]))
   return {
-    ...(texts.length > 0 && { data: table(texts, isSecret) }),
+    ...((isSecret || texts.length > 0) && { data: table(texts, isSecret) }),
     ...(others.length > 0 && { binaryData: table(others, true) }),
   }
 }
@@ -144,7 +148,7 @@ function merged(base: Resource, { object, isHashed, origin }: Resource, behavior
 /** What was generated is new, or becomes part of what is there already. */
 export function absorbed(root: Root, all: readonly Resource[], made: Resource, behavior: string) {
   const { name, namespace } = identityOf(made)
-  const base = all.find((one) => kindOf(one) === kindOf(made) && hadName(one, name))
+  const base = all.find((one) => kindOf(one) === kindOf(made) && hadIdentity(one, { name, namespace }))
   const changesBase = behavior === 'merge' || behavior === 'replace'
   if (base && changesBase) return all.map((one) => (one === base ? merged(base, made, behavior) : one))
   if (!base && !changesBase) return [...all, made]

@@ -3,7 +3,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/kustomization.go (buildMetadata), api/resource/origin.go
  */
-import { isMap, type TreeMap, treeAt, withTreeAt } from '../../std/tree.ts'
+import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Resource } from './resource.ts'
 
@@ -21,7 +21,9 @@ export function noted({ object, origin, changedBy = [] }: Resource, told: readon
   const texts = Object.entries(isMap(own) ? own : {}).map(([key, value]) => [key, String(value ?? '')])
   const annotations = { ...Object.fromEntries(texts), ...notes }
   const noted =
-    Object.keys(annotations).length > 0 ? withTreeAt(object, ['metadata', 'annotations'], annotations) : object
+    Object.keys(annotations).length > 0
+      ? withTreeAt(object, ['metadata', 'annotations'], annotations)
+      : { ...object, metadata: withoutKey(object.metadata as TreeMap, 'annotations') }
   return (
     told.includes('managedByLabel')
       ? withTreeAt(noted, ['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'kustomize-v5.8.1')

@@ -41,7 +41,7 @@ const rank = (kind: string, { first, last }: KindOrder): number =>
 function keyOf(resource: Resource): string {
   const { group, version } = groupVersionOf(resource)
   const { name, namespace } = identityOf(resource)
-  return [`${group || '~G'}_${version || '~V'}_${kindOf(resource)}`, namespace || '~X', name].join(' ')
+  return `${group || '~G'}_${version || '~V'}_${kindOf(resource)} ${namespace || '~X'}|${name}`
 }
 
 export const inOrder = (resources: readonly Resource[], order: KindOrder): readonly Resource[] =>

@@ -3,22 +3,20 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/PatchTransformer.go, sigs.k8s.io/kustomize/kyaml/yaml/merge2
  */
-import { isList, isMap, sameTree, type Tree, type TreeMap, treeAt, withoutKey } from '../../std/tree.ts'
+import { isList, isMap, sameTree, type Tree, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
 import { applyPatch } from '../local-patch.ts'
 import { isRefusal, type Refusal, refuse } from '../refusal.ts'
 import { builtInSchema, type Fields, type MergedField, type MergeSchema } from './merge-schema.ts'
 import {
   groupVersionIn,
   groupVersionOf,
-  hadName,
-  identitiesOf,
   identityText,
   kindOf,
   type Resource,
   remembering,
   withObject,
 } from './resource.ts'
-import { isSelected, selectionProblem } from './selection.ts'
+import { hadIdentity, isSelected, selectionProblem } from './selection.ts'
 
 const DIRECTIVE = '$patch'
 
@@ -44,6 +42,8 @@ function mergedMap(before: TreeMap, patch: TreeMap, fields: Fields | undefined):
 }
 
 function mergedValue(before: Tree | undefined, patch: Tree, field: MergedField | undefined): Tree | undefined {
+  if (isList(patch) && field?.merges && patch.some((item) => sameTree(item, { [DIRECTIVE]: 'delete' })))
+    return undefined
   if (isList(before) && isList(patch) && field?.merges) return mergedList(before, patch, field)
   return mergedMapOrValue(isMap(before) ? before : {}, patch, field?.inside)
 }
@@ -54,12 +54,36 @@ function mergedList(before: readonly Tree[], patch: readonly Tree[], { key, insi
     key === undefined ? sameTree(one, other) : sameTree(treeAt(one, key), treeAt(other, key))
   if (patch.some((item) => treeAt(item, DIRECTIVE) === 'replace' && treeAt(item, key ?? '') === undefined))
     return patch.filter((item) => treeAt(item, DIRECTIVE) !== 'replace')
+  const hasProtocols = [...before, ...patch].some((item) => treeAt(item, 'protocol') !== undefined)
+  if ((key === 'port' || key === 'containerPort') && hasProtocols) return mergedPorts(before, patch, key)
   const named = patch.flatMap((item) => {
     const known = before.find((one) => isSame(one, item))
+    // kustomize ignores `$patch: replace` on an existing item.
+    if (known !== undefined && treeAt(item, DIRECTIVE) === 'replace') return [known]
     const next = mergedMapOrValue(isMap(known) ? known : {}, item, inside)
     return next === undefined ? [] : [next]
   })
   return [...named, ...before.filter((one) => !patch.some((item) => isSame(one, item)))]
+}
+
+/**
+ * A port is identified by its number and its protocol. If only the patch or only the resource states the protocol, kustomize leaves the
+ * port unchanged.
+ */
+function mergedPorts(before: readonly Tree[], patch: readonly Tree[], key: string): readonly Tree[] {
+  const protocolOf = (port: Tree): Tree | undefined => treeAt(port, 'protocol')
+  const hasSameNumber = (a: Tree, b: Tree): boolean => treeAt(a, key) === treeAt(b, key)
+  const isSame = (a: Tree, b: Tree): boolean => hasSameNumber(a, b) && protocolOf(a) === protocolOf(b)
+  const overlaps = (a: Tree, b: Tree): boolean =>
+    isSame(a, b) || (hasSameNumber(a, b) && !(protocolOf(a) && protocolOf(b)))
+  const added = patch
+    .filter((item) => !before.some((port) => overlaps(port, item)))
+    .flatMap((item) => alone(item) ?? [])
+  const kept = before.flatMap((port) => {
+    const item = patch.find((one) => isSame(port, one))
+    return item === undefined || !isMap(port) ? [port] : (mergedMapOrValue(port, item) ?? [])
+  })
+  return [...added, ...kept]
 }
 
 type Patched = readonly Resource[] | Refusal
@@ -116,8 +140,8 @@ function mergeByName(all: readonly Resource[], patch: TreeMap, how: ReadPatch): 
   const isMeant = (one: Resource): boolean =>
     kindOf(one) === gvk.kind &&
     groupVersionOf(one).group === gvk.group &&
-    hadName(one, name) &&
-    (!namespace || identitiesOf(one).some((identity) => identity.namespace === namespace))
+    groupVersionOf(one).version === gvk.version &&
+    hadIdentity(one, { name, namespace })
   const sought = identityText(gvk, { name, namespace })
   return all.some(isMeant)
     ? each(all, isMeant, mergeInto(patch, how), isFree(how.freedom))
@@ -139,6 +163,12 @@ export interface ReadPatch {
 const unfound = (target: TreeMap): string =>
   `unable to find patch target "${identityText(target, target)}:a=${String(target.annotationSelector ?? '')}:l=${String(target.labelSelector ?? '')}" in \`resources\`: `
 
+/** kustomize stores its own bookkeeping in annotations, so a JSON patch in `patches` always finds that map. */
+const withAnnotations = (object: TreeMap): TreeMap =>
+  isMap(treeAt(object, 'metadata', 'annotations'))
+    ? object
+    : (withTreeAt(object, ['metadata', 'annotations'], {}) as TreeMap)
+
 /** One patch, read: a list of operations needs a target, a part of an object may do without. */
 export function patched(all: readonly Resource[], patch: Tree, how: ReadPatch): Patched {
   const { target, source, freedom, isForgotten } = how
@@ -152,7 +182,7 @@ export function patched(all: readonly Resource[], patch: Tree, how: ReadPatch): 
   return each(
     all,
     (one) => isSelected(one, target),
-    (object) => applyPatch(object, patch, 'json'),
+    (object) => applyPatch(isForgotten ? object : withAnnotations(object), patch, 'json'),
     !isForgotten,
   )
 }

@@ -24,6 +24,12 @@ const placeOf =
   ({ namespace }: Identity): string =>
     isNamespaced(resource) ? namespace || 'default' : '_non_namespaceable_'
 
+/** Whether the resource has or had this name in this namespace. No namespace means "default". */
+export function hadIdentity(resource: Resource, wanted: Identity): boolean {
+  const namespaceOf = placeOf(resource)
+  return identitiesOf(resource).some((one) => one.name === wanted.name && namespaceOf(one) === namespaceOf(wanted))
+}
+
 /** Replacements take namespaces as they are written. */
 export function isSelected(resource: Resource, target: TreeMap, isWritten = false): boolean {
   const { group, version } = groupVersionOf(resource)

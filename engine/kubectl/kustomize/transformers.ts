@@ -4,7 +4,9 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins, api/filters
  */
+import { goPattern } from '../../std/go-pattern.ts'
 import { goQuote } from '../../std/go-text.ts'
+import { grouped } from '../../std/grouped.ts'
 import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { baseName } from '../paths.ts'
@@ -89,9 +91,7 @@ const namespaceTransformer: Transformer = (_root, config) => {
   }
   return (all) => {
     const moved = all.map(move)
-    const same = moved
-      .map((one) => moved.filter((other) => resourceText(other) === resourceText(one)))
-      .find(({ length }) => length > 1)
+    const same = [...grouped(moved, resourceText).values()].find(({ length }) => length > 1)
     return same
       ? refuse(`namespace transformation produces ID conflict: [${same.map(rememberedText).join(' ')}]`)
       : moved
@@ -123,7 +123,12 @@ const affix =
   }
 
 /** Its first part is a pattern, as upstream has it. */
-const imagePattern = (name: string): RegExp => new RegExp(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`)
+const imagePattern = (name: string) => goPattern(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`)
+
+function isImage(reference: string, name: string): boolean {
+  const pattern = imagePattern(name)
+  return !('problem' in pattern) && pattern.test(reference)
+}
 
 /** `registry:5000/team/app:v1@sha256:…` in its three parts. */
 const IMAGE = /^(.*?)(?::([^:/@]*))?(?:@(.*))?$/
@@ -134,7 +139,7 @@ function tagAndDigest(tag: string, digest: string, { newTag, digest: newDigest, 
 }
 
 function renamedImage(value: Tree | undefined, image: TreeMap): Tree | undefined {
-  if (typeof value !== 'string' || !imagePattern(text(image.name)).test(value)) return value
+  if (typeof value !== 'string' || !isImage(value, text(image.name))) return value
   const [, name = '', oldTag = '', oldDigest = ''] = IMAGE.exec(value) ?? []
   const [tag, digest] = tagAndDigest(oldTag, oldDigest, image)
   return `${text(image.newName) || name}${tag ? `:${tag}` : ''}${digest ? `@${digest}` : ''}`
