@@ -37,3 +37,15 @@ export const notChecked = (rule: string, place: Place, message: string, fix: str
   message,
   fix,
 })
+
+/** A bug in kubefold's Helm or kustomize leaves one source unchecked. It must not lose the report on the others. */
+export function containingCrashes(file: string, load: () => Loaded): Loaded {
+  try {
+    return load()
+  } catch (error) {
+    if (!(error instanceof TypeError || error instanceof RangeError || error instanceof SyntaxError)) throw error
+    const message = `not checked, because kubefold failed while building it: ${error.message}`
+    const fix = 'Pipe the output of helm template or kustomize build to "kubefold check -", and please report this bug.'
+    return failed([notChecked('internal-error', { file, line: 1, column: 1 }, message, fix)])
+  }
+}

@@ -53,12 +53,13 @@ function toolReason(object: TreeMap): string | undefined {
 }
 
 /** A manifest that lacks its kind or apiVersion still counts, so that the omission is reported. */
-function looksLikeManifest(object: TreeMap): boolean {
+function looksLikeManifest(object: TreeMap, isNamed: boolean): boolean {
   const { apiVersion, kind, metadata } = object
   const hasVersion = API_VERSION.test(String(apiVersion))
   const hasBody = 'spec' in object || 'data' in object
   if (isKubefold(object) || (isBuiltInKind(kind) && (apiVersion || metadata || hasBody))) return true
-  if (hasVersion) return isMap(metadata) || (hasBody && !/\..*\//.test(String(apiVersion)))
+  if (hasVersion) return isNamed ? kind !== undefined || isMap(metadata) || hasBody : isMap(metadata) || hasBody
+  if (isNamed && isMap(metadata)) return true
   return apiVersion === undefined && hasBody && typeof treeAt(metadata, 'name') === 'string'
 }
 
@@ -132,11 +133,12 @@ export function classifyFile(path: string, text: string, isNamed: boolean): Sour
     manifests.some(({ object }) => isCheckDocument(object)) ||
     (hasErrors(findings) && /^apiVersion: *kubefold/m.test(text) && /^kind: *Check\b/m.test(text))
   const isKubernetes =
-    manifests.some(({ object }) => looksLikeManifest(object)) ||
+    manifests.some(({ object }) => looksLikeManifest(object, isNamed)) ||
     (hasErrors(findings) && (isNamed || hasCheck || resemblesManifest(text)))
   if (!isKubernetes) return skippedFile(path, reasons.find(Boolean) ?? NOT_KUBERNETES)
   const isTemplate = (): boolean =>
     YTT_DIRECTIVE.test(text) ||
+    (/(^|\/)roles\/.*\/templates\//.test(path) && text.includes('{{')) ||
     manifests.some(hasTemplatedField) ||
     (hasErrors(findings) && failsOnTemplateTags(text, path))
   if (!isNamed && !hasCheck && isTemplate()) return skippedFile(path, 'a template of another tool')

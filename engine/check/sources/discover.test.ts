@@ -107,6 +107,18 @@ describe('applications', () => {
     expect(Object.keys(layoutOf(load(files, { config, paths: ['b', 'c'] })))).toEqual(['b', 'c'])
   })
 
+  test('cluster.existing is not an application, and is loaded even if it is excluded', () => {
+    const files = { 'platform/a.yaml': configMap('a'), 'web.yaml': deployment('web') }
+    const config = { ...DEFAULT_CONFIG, existing: ['platform'] }
+    expect(layoutOf(load(files, { config }))).toEqual({ '.': ['Deployment/web'] })
+    const existing = loadManifests(memoryFiles(files), config.existing, { config: { ...config, exclude: ['a.yaml'] } })
+    expect(titlesOf(existing)).toEqual(['ConfigMap/a'])
+  })
+
+  test('--set without a chart is a warning', () => {
+    expect(load({ 'a.yaml': configMap('a') }, { set: ['a=b'] }).findings).toMatchObject([{ rule: 'unused-values' }])
+  })
+
   test('a path that does not exist is rejected', () => {
     expect(() => load({}, { paths: ['nope'] })).toThrow('there is no file or folder "nope"')
   })

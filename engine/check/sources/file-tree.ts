@@ -25,7 +25,10 @@ export interface FileTree {
 
 export const isFolder = (files: FileTree, path: string): boolean => files.stat(path)?.isFolder === true
 
-export const isFile = (files: FileTree, path: string): boolean => files.stat(path)?.isFolder === false
+export function isFile(files: FileTree, path: string): boolean {
+  const info = files.stat(path)
+  return info !== undefined && !info.isFolder && !info.isSpecial
+}
 
 export const sortedNames = (files: FileTree, folder: string): readonly string[] => files.list(folder).toSorted()
 

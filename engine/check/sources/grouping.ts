@@ -69,7 +69,8 @@ function compatibleFiles(candidates: readonly SourceFile[]): readonly SourceFile
 const MAX_FULL_VARIANTS = 4
 
 function withNeededFiles(own: readonly SourceFile[], others: readonly SourceFile[]): readonly SourceFile[] {
-  const { objects } = needsOf(objectsOf(own))
+  const needs = needsOf(objectsOf(own))
+  const objects = new Set([...needs.objects, ...needs.hints])
   for (const key of objectsOf(own).flatMap(providedBy)) objects.delete(key)
   const needed = others.filter((file) =>
     objectsOf([file]).some((one) => providedBy(one).some((key) => objects.has(key))),

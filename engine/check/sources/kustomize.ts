@@ -5,7 +5,7 @@ import { nothingSaid, type Session } from '../../kubectl/session.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
-import { failed, type Loaded, notChecked } from './application.ts'
+import { containingCrashes, failed, type Loaded, notChecked } from './application.ts'
 import { isGitIgnored } from './exclusions.ts'
 import { type FileTree, isFile } from './file-tree.ts'
 import { locatedResources } from './kustomize-positions.ts'
@@ -99,6 +99,10 @@ const CHARTS = { command: 'helm', apiVersions: [], kubeVersion: '', isDebugged: 
 export function loadKustomization(files: FileTree, root: string, references: readonly Reference[]): Loaded {
   const absent = references.filter(({ state }) => state !== 'present')
   if (absent.length > 0) return failed(absent.map((one) => referenceFinding(files, root, one)))
+  return containingCrashes(kustomizationFile(files, root) ?? root, () => build(files, root, references))
+}
+
+function build(files: FileTree, root: string, references: readonly Reference[]): Loaded {
   const client = offlineClient(files, root)
   // A build reads no flags: they only describe the connection to a cluster.
   const session = { client, commandPath: 'kustomize build', said: nothingSaid() } as unknown as Session

@@ -1,6 +1,6 @@
 /** Decodes the bytes of a file: UTF-8 or UTF-16, with or without a byte order mark. */
 import { strFromU8 } from 'fflate'
-import type { FileTree } from './file-tree.ts'
+import { type FileTree, isFile } from './file-tree.ts'
 
 function decodeUtf16(bytes: Uint8Array, isLittleEndian: boolean): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
@@ -25,4 +25,4 @@ export function decodeText(bytes: Uint8Array): string | undefined {
 
 /** The text of a file; empty if the file is missing or binary. */
 export const textOf = (files: FileTree, path: string): string =>
-  files.stat(path)?.isFolder === false ? (decodeText(files.read(path)) ?? '') : ''
+  isFile(files, path) ? (decodeText(files.read(path)) ?? '') : ''

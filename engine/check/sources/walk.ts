@@ -20,8 +20,6 @@ export interface Inventory {
   readonly visited: Set<string>
 }
 
-export const emptyInventory = (): Inventory => ({ charts: [], kustomizations: [], files: [], visited: new Set() })
-
 const MANIFEST_NAME = /\.(ya?ml|json)$/i
 const CHART_CONTENT = /^(templates|charts|crds|(Chart|requirements|values)\.yaml|values\.schema\.json)$/
 const DEPLOYMENT_FOLDER = /^\.(k8s|kubernetes|kubefold|deploy(ments?)?|helm|charts?|kustomize|manifests|gitops|infra)$/

@@ -1,0 +1,30 @@
+/** The options of a run, and what all steps of discovery share. */
+import type { Config, SourceConfig } from '../config/config.ts'
+import type { FileTree } from './file-tree.ts'
+import type { Reference } from './kustomize-references.ts'
+
+export interface SourceOptions {
+  /** Files, folders, or `-` for standard input. If there are none, the Config's `sources` are used, or else `.`. */
+  readonly paths: readonly string[]
+  readonly config?: Config | undefined
+  /** Patterns in .gitignore syntax, relative to the working directory or to a path given. */
+  readonly exclude?: readonly string[] | undefined
+  /** Values files and `--set` arguments for every chart. */
+  readonly values?: readonly string[] | undefined
+  readonly set?: readonly string[] | undefined
+  /** The namespace of objects that specify none, and of Helm releases. */
+  readonly namespace?: string | undefined
+  readonly stdin?: string | Uint8Array | undefined
+}
+
+/** The file name under which standard input is reported. */
+export const STDIN_NAME = '<stdin>'
+
+export interface Context {
+  readonly files: FileTree
+  readonly options: SourceOptions
+  readonly config: Config
+  readonly referencesOf: (folder: string) => readonly Reference[]
+  /** The Config's entry that is being loaded, if one is. */
+  readonly source?: SourceConfig
+}

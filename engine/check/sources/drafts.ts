@@ -1,0 +1,111 @@
+/** Loads charts and kustomizations as drafts, and finishes drafts as applications. */
+import type { Application, Loaded, Skipped, SourceType } from './application.ts'
+import { chartField, localDependencies } from './chart-files.ts'
+import type { Context } from './context.ts'
+import type { Found } from './find.ts'
+import { fluxSettings } from './flux.ts'
+import { loadChart, type Release } from './helm.ts'
+import { loadKustomization } from './kustomize.ts'
+import { readKustomization } from './kustomize-references.ts'
+import { clean, join } from './paths.ts'
+import { prepare } from './prepare.ts'
+import { withSharedConfigMaps } from './shared-config-maps.ts'
+import { textOf } from './text.ts'
+import { kustomizationFile } from './walk.ts'
+
+/** An application before `prepare`, with the namespace that the user chose for it. */
+type Draft = Application & { readonly namespace: string | undefined }
+
+export function draftOf(
+  { source, options }: Context,
+  type: SourceType,
+  path: string,
+  loaded: Loaded,
+  name = path,
+): Draft {
+  const { manifests, findings, assumptions } = loaded
+  const namespace = options.namespace ?? source?.namespace
+  return { name: source?.name ?? name, type, path, manifests, findings, assumptions, namespace }
+}
+
+const NOTHING_PRODUCED: Readonly<Record<SourceType, string>> = {
+  manifests: 'holds no objects to apply',
+  kustomize: 'the kustomization produces no objects',
+  helm: 'the chart renders no objects with these values',
+}
+
+export function finish(
+  { files, config }: Context,
+  drafts: readonly Draft[],
+): { applications: readonly Application[]; skipped: readonly Skipped[] } {
+  const fluxSettingsOf = fluxSettings(drafts)
+  const prepared = drafts.map(({ namespace, ...draft }) => {
+    const flux = fluxSettingsOf(files.realPath(draft.path))
+    const variables = { ...flux?.variables, ...config.variables }
+    const { skipped, ...loaded } = prepare(draft, { namespace: namespace ?? flux?.namespace, variables })
+    const isEmpty = loaded.manifests.length + loaded.findings.length === 0
+    if (!isEmpty) return { applications: [{ ...draft, ...loaded }], skipped }
+    return { applications: [], skipped: [...skipped, { file: draft.path, reason: NOTHING_PRODUCED[draft.type] }] }
+  })
+  return {
+    applications: withSharedConfigMaps(prepared.flatMap(({ applications }) => applications)),
+    skipped: prepared.flatMap(({ skipped }) => skipped),
+  }
+}
+
+function releaseOf({ files, options, source }: Context): Release {
+  const own = source && 'chart' in source ? source : undefined
+  return {
+    name: own?.release,
+    namespace: options.namespace ?? source?.namespace,
+    values: [...(own?.values ?? []), ...(options.values ?? [])].map((path) => clean(files.normalize(path))),
+    set: [...(own?.set ?? []), ...(options.set ?? [])],
+  }
+}
+
+interface Part {
+  readonly drafts: readonly Draft[]
+  readonly skipped: readonly Skipped[]
+  readonly fileCount: number
+}
+
+export function loadCharts(context: Context, { charts, roots }: Found, used: ReadonlySet<string>): Part {
+  const { files } = context
+  const dependencies = new Set(charts.flatMap((chart) => localDependencies(files, chart)).map(files.realPath))
+  const isIncluded = (chart: string): boolean =>
+    dependencies.has(files.realPath(chart)) || used.has(files.realPath(chart))
+  const isLibrary = (chart: string): boolean =>
+    chartField(textOf(files, join(chart, 'Chart.yaml')), 'type') === 'library'
+  const own = [...new Set(charts)].filter((chart) => roots.includes(chart) || !isIncluded(chart))
+  const loaded = own
+    .filter((chart) => !isLibrary(chart))
+    .map((chart) => ({ chart, ...loadChart(files, chart, releaseOf(context)) }))
+  return {
+    drafts: loaded.map((one) => draftOf(context, 'helm', one.chart, one)),
+    skipped: own.filter(isLibrary).map((chart) => ({ file: join(chart, 'Chart.yaml'), reason: 'a library chart' })),
+    fileCount: loaded.reduce((sum, { fileCount }) => sum + fileCount, 0),
+  }
+}
+
+export function loadKustomizations(
+  context: Context,
+  { kustomizations, roots }: Found,
+  used: ReadonlySet<string>,
+): Part {
+  const { files, referencesOf } = context
+  const isComponent = (folder: string): boolean => readKustomization(files, folder).kind === 'Component'
+  const all = [...new Set(kustomizations)]
+  const usesItself = (folder: string): boolean =>
+    referencesOf(folder).some(({ path }) => files.realPath(path) === files.realPath(folder))
+  const own = all.filter((folder) => roots.includes(folder) || !used.has(files.realPath(folder)) || usesItself(folder))
+  const built = own.filter((folder) => !isComponent(folder))
+  const reason = 'a kustomize Component that no kustomization here uses'
+  const read = built.flatMap((folder) => [folder, ...referencesOf(folder).map(({ path }) => path)])
+  return {
+    drafts: built.map((folder) =>
+      draftOf(context, 'kustomize', folder, loadKustomization(files, folder, referencesOf(folder))),
+    ),
+    skipped: own.filter(isComponent).map((folder) => ({ file: kustomizationFile(files, folder)!, reason })),
+    fileCount: new Set(read).size,
+  }
+}

@@ -1,0 +1,92 @@
+/** Resolves the paths that the user gave to charts, kustomizations and files. */
+import { DEFAULT_CONFIG } from '../config/config.ts'
+import { type Context, STDIN_NAME } from './context.ts'
+import { matches, type Rules, rulesOf } from './exclusions.ts'
+import { type FileTree, isFolder } from './file-tree.ts'
+import { join, nameOf, parentOf } from './paths.ts'
+import { type Inventory, isChart, KUSTOMIZATION_FILES, kustomizationFile, walkFolder } from './walk.ts'
+
+/** The chart that a template, a values file or a Chart.yaml belongs to. */
+function owningChart(files: FileTree, path: string): string | undefined {
+  if (/^(Chart|values.*)\.yaml$/.test(nameOf(path)) && isChart(files, parentOf(path))) return parentOf(path)
+  const depth = files.realPath(path).split('/').reverse().indexOf('templates')
+  const folder = join(path, '../'.repeat(depth + 1))
+  return depth >= 0 && isChart(files, folder) ? folder : undefined
+}
+
+/** The kustomization that a named file stands for: its own file, or a patch beside it or one folder below it. */
+function owningKustomization({ files, referencesOf }: Context, path: string): string | undefined {
+  if (KUSTOMIZATION_FILES.includes(nameOf(path))) return parentOf(path)
+  return [parentOf(path), parentOf(parentOf(path))].find((folder) =>
+    referencesOf(folder).some(
+      ({ field, path: used }) => field.startsWith('patches') && used === path && files.stat(used),
+    ),
+  )
+}
+
+/** Patterns that match the named folder itself do not apply: naming it overrides them. */
+function excludesOf({ files, options, config }: Context, root: string): readonly Rules[] {
+  const patterns = (options.exclude ?? []).map((pattern) => files.normalize(pattern).replace(/^\.\//, '/'))
+  const flags = patterns.length > 0 ? ['.', root].map((base) => rulesOf(files.realPath(base), patterns)) : []
+  const configured = rulesOf(files.realPath(files.normalize(config.directory)), config.exclude)
+  return [...flags, configured].filter((rules) => !matches([rules], files.realPath(root), true))
+}
+
+export interface Found extends Inventory {
+  /** Files that the user named. */
+  readonly named: string[]
+  /** Charts, kustomizations and folders that the user named. They are checked even if another source includes them. */
+  readonly roots: string[]
+}
+
+function addFolder(context: Context, found: Found, path: string): void {
+  const { files, source } = context
+  found.roots.push(path)
+  // A source of the Config is exactly one application, so nothing nested in it is discovered.
+  if (source && isChart(files, path)) found.charts.push(path)
+  else if (source && kustomizationFile(files, path)) found.kustomizations.push(path)
+  else walkFolder(files, path, excludesOf(context, path), found)
+}
+
+function addPath(context: Context, found: Found, path: string): void {
+  const { files } = context
+  const { isFolder } = files.stat(path) ?? files.reject(`there is no file or folder "${path}"`)
+  const realPath = files.realPath(path)
+  // A shell expands `*.yaml` before kubefold sees it, so --exclude also applies to named files.
+  if (!isFolder && matches(excludesOf({ ...context, config: DEFAULT_CONFIG }, '.'), realPath, false)) return
+  const chart = !isFolder && /\.(tgz|tar\.gz)$/.test(path) ? path : owningChart(files, path)
+  const owner = chart ?? (isFolder ? undefined : owningKustomization(context, path))
+  if (owner !== undefined) {
+    found[chart === undefined ? 'kustomizations' : 'charts'].push(owner)
+    found.roots.push(owner)
+  } else if (isFolder) addFolder(context, found, path)
+  else if (!found.visited.has(realPath)) {
+    found.visited.add(realPath)
+    found.named.push(path)
+  }
+}
+
+/** The Config's `cluster.existing` describes the cluster, so it is not discovered as an application unless it is named. */
+function existingPaths({ files, config }: Context, paths: readonly string[]): readonly string[] {
+  const named = paths.map((path) => files.realPath(path))
+  return (config.existing ?? [])
+    .map((path) => files.realPath(files.normalize(path)))
+    .filter((path) => !named.includes(path))
+}
+
+export function find(context: Context, paths: readonly string[]): Found {
+  const { files } = context
+  const found: Found = {
+    charts: [],
+    kustomizations: [],
+    files: [],
+    named: [],
+    roots: [],
+    visited: new Set(existingPaths(context, paths)),
+  }
+  for (const path of paths.toSorted((a, b) => Number(isFolder(files, a)) - Number(isFolder(files, b)))) {
+    if (path === '-') found.named.push(STDIN_NAME)
+    else addPath(context, found, path)
+  }
+  return found
+}

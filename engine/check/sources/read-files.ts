@@ -1,0 +1,50 @@
+/** Reads the files that may hold plain manifests or Checks. */
+import { YAML_LIMIT } from '../../std/yaml.ts'
+import { classifyFile, type SourceFile, skippedFile, withoutChecks } from './classify.ts'
+import { type Context, STDIN_NAME } from './context.ts'
+import { isFolder } from './file-tree.ts'
+import type { Found } from './find.ts'
+import { RESOURCE_FIELDS, type Reference } from './kustomize-references.ts'
+import { nameOf, parentOf } from './paths.ts'
+import { decodeText } from './text.ts'
+
+const MEBIBYTE = 1024 * 1024
+
+export function readFile({ files, options, source }: Context, path: string, isNamed: boolean): SourceFile {
+  const unusable = (reason: string): SourceFile =>
+    isNamed
+      ? files.reject(`"${path}" is ${reason}. Leave it out, or name a smaller text file`)
+      : skippedFile(path, reason)
+  const tooLarge = `larger than ${YAML_LIMIT / MEBIBYTE} MiB`
+  if (path !== STDIN_NAME && (files.stat(path)?.size ?? 0) > YAML_LIMIT) return unusable(tooLarge)
+  const content = path === STDIN_NAME ? (options.stdin ?? '') : files.read(path)
+  const text = typeof content === 'string' ? content : decodeText(content)
+  if (text === undefined) return unusable('not a text file')
+  const file = classifyFile(path, text, isNamed)
+  return source && isNamed ? withoutChecks(file) : file
+}
+
+/** Reads the files that are not part of a chart or a kustomization. Beside those, only Checks count. */
+export function readLooseFiles(
+  context: Context,
+  found: Found,
+  references: readonly Reference[],
+  used: ReadonlySet<string>,
+): readonly SourceFile[] {
+  const { files } = context
+  const patches = references.filter(({ field }) => !RESOURCE_FIELDS.includes(field))
+  const kustomized = new Set([...found.kustomizations, ...patches.map(({ path }) => parentOf(path))])
+  const usedFolders = new Set(references.filter(({ path }) => !isFolder(files, path)).map(({ path }) => parentOf(path)))
+  const isBesideKustomization = (folder: string): boolean =>
+    kustomized.has(folder) ||
+    usedFolders.has(folder) ||
+    (/^patch/.test(nameOf(folder)) && kustomized.has(parentOf(folder)))
+  return found.files
+    .filter(({ path }) => !used.has(files.realPath(path)))
+    .map(({ path, chart }) => {
+      const file = readFile(context, path, false)
+      if (file.hasCheck || file.manifests.length + file.findings.length === 0) return file
+      if (chart !== undefined) return skippedFile(path, 'in the folder of a chart, but not one of its templates')
+      return isBesideKustomization(parentOf(path)) ? skippedFile(path, 'not listed in any kustomization') : file
+    })
+}
