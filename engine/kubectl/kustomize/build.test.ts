@@ -133,3 +133,11 @@ test('a component that includes itself is an error', () => {
   })
   expect(err).toContain("component '/work/c' includes itself")
 })
+
+test('a block scalar at the end of a file without a final newline gets none', () => {
+  const { out } = build({
+    '/work/kustomization.yaml': 'resources: [a.yaml]',
+    '/work/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  k: |\n    v',
+  })
+  expect(out).toContain('  k: v\n')
+})

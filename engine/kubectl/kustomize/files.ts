@@ -69,7 +69,9 @@ function unpacked(value: Tree): readonly Resource[] | Refusal {
 export function objectsIn(text: string, file: string): readonly Resource[] | Refusal {
   const all: Resource[] = []
   for (const part of splitYaml(text)) {
-    const parsed = parseYaml(part.text, { keepsWords: true })
+    // Unlike kubectl, kustomize adds no final newline, which changes a block scalar at the end of the file.
+    const isUnterminated = !text.endsWith('\n') && text.endsWith(part.text.slice(0, -1))
+    const parsed = parseYaml(isUnterminated ? part.text.slice(0, -1) : part.text, { keepsWords: true })
     if (!parsed.ok) return refuse(`${MALFORMED}: yaml: ${parsed.problem.says} in File: ${file}`)
     if (parsed.empty || parsed.value === null) continue
     const found = unpacked(parsed.value)
