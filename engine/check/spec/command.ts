@@ -56,6 +56,7 @@ function terminalFiles({ files, directory }: CommandHost): FileTree {
 
 /** The file, or all manifests below the folder. */
 function filesAt(files: FileTree, path: string): readonly TextFile[] {
+  if (!files.stat(path)) return reject(`there is no file or folder "${path}"`)
   if (!isFolder(files, path)) return [{ path, text: textOf(files, path) }]
   return sortedNames(files, path)
     .map((name) => `${path.replace(/\/$/, '')}/${name}`)

@@ -2,7 +2,7 @@
 import type { Shared } from '../../cluster/history.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, minutes } from '../../std/time.ts'
-import { type CheckFile, conditionsOf, durationOf, type Step } from './check-file.ts'
+import { type CheckFile, conditionsOf, durationOf, type Expectation, type Step } from './check-file.ts'
 import { hasDuration } from './faults.ts'
 import { isGoodState } from './monitor.ts'
 import type { Counterexample } from './result.ts'
@@ -91,11 +91,12 @@ export function reproductionLines(seed: number, steps: readonly string[], durati
   return steps.length === 0 ? [`${how}.`] : [`${how} and these steps:`, ...steps.map((step) => `  - ${step}`)]
 }
 
-function outageLine({ duration, hasEnded }: NonNullable<Counterexample['outage']>, hasDeadline: boolean): string {
+function outageLine({ duration, hasEnded }: NonNullable<Counterexample['outage']>, expectation: Expectation): string {
   const time = formatDuration(duration)
-  if (hasDeadline)
+  if ('within' in expectation)
     return hasEnded ? `The condition became true ${time} later.` : `The condition was still false ${time} later.`
-  return hasEnded ? `The outage lasted ${time}.` : `The outage had not ended ${time} later.`
+  const subject = expectation.is === 'never' ? 'The violation' : 'The outage'
+  return hasEnded ? `${subject} lasted ${time}.` : `${subject} had not ended ${time} later.`
 }
 
 export function counterexampleLines({ counterexample, violation }: Reproduced): readonly string[] {
@@ -104,7 +105,7 @@ export function counterexampleLines({ counterexample, violation }: Reproduced): 
     'Timeline, from when the manifests were ready:',
     ...timelineLines(timeline),
     ...(violation.problem.details ?? []),
-    ...(outage ? [outageLine(outage, 'within' in violation.monitor.expectation)] : []),
+    ...(outage ? [outageLine(outage, violation.monitor.expectation)] : []),
     ...reproductionLines(seed, steps, duration),
   ]
 }
