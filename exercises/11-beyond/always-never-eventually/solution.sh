@@ -3,7 +3,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: law }
 spec:
-  lasts: 20s
+  duration: 20s
   steps:
   - run: kubectl create configmap rent && kubectl label configmap rent order=open
   faults: { kinds: [ContainerCrash] }

@@ -3,7 +3,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: licence }
 spec:
-  lasts: 45s
+  duration: 45s
   steps:
   - run: kubectl set image deployments --all '*=nginx:1.28'
   expect:

@@ -5,7 +5,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: licence }
 spec:
-  lasts: 45s
+  duration: 45s
   expect:
   - always: answers('radio:80')
   - always: pods.labelled('app=radio').ready().size() >= 3

@@ -3,12 +3,12 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: fewer }
 spec:
-  lasts: 5s
+  duration: 5s
   runs: 1
   steps:
   - { after: 1s, run: kubectl create configmap lighthouse --from-literal=lamps=3 }
   expect:
   - eventually: pods.labelled('app=lamp').ready().size() == 3
     within: 1m
-    lasting: 10s
+    for: 10s
     because: where three lamps are wanted, three burn

@@ -3,7 +3,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: more }
 spec:
-  lasts: 10s
+  duration: 10s
   runs: 1
   steps:
   - { after: 1s, run: for n in 1 2 3 4 5; do kubectl run old-$n --labels=app=lamp --image=nginx:1.27; done }
@@ -11,5 +11,5 @@ spec:
   expect:
   - eventually: pods.labelled('app=lamp').ready().size() == 2
     within: 1m
-    lasting: 10s
+    for: 10s
     because: where two lamps are wanted, no more than two burn

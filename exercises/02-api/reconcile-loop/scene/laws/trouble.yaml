@@ -3,7 +3,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: trouble }
 spec:
-  lasts: 35s
+  duration: 35s
   runs: 12
   steps:
   - { after: 1s, run: kubectl create configmap lighthouse --from-literal=lamps=3 }

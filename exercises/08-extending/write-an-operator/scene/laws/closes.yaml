@@ -3,7 +3,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: closes }
 spec:
-  lasts: 25s
+  duration: 25s
   runs: 1
   steps:
   - { after: 1s, run: kubectl create deployment museum --image=nginx:1.27 }
@@ -18,5 +18,5 @@ spec:
     because: when a kiosk closes, its clerks go home
   - eventually: pods.labelled('app=museum').ready().size() == 1
     within: 30s
-    lasting: 10s
+    for: 10s
     because: what does not belong to a kiosk is left alone

@@ -3,7 +3,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: opens }
 spec:
-  lasts: 25s
+  duration: 25s
   runs: 8
   steps:
   - after: 1s
@@ -15,5 +15,5 @@ spec:
   expect:
   - eventually: pods.labelled('kiosk=pier').ready().size() == 3
     within: 1m
-    lasting: 5s
+    for: 5s
     because: a kiosk has as many clerks as it asks for

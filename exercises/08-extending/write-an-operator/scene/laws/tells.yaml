@@ -3,7 +3,7 @@ apiVersion: kubefold/v1
 kind: Check
 metadata: { name: tells }
 spec:
-  lasts: 25s
+  duration: 25s
   runs: 1
   steps:
   - after: 1s
