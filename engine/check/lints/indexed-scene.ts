@@ -64,8 +64,9 @@ function indexAutoscalers({ world }: Scene): IndexedScene['autoscalerOf'] {
 }
 
 /** The answer is computed on first use, because it is only needed when something seems to be missing. */
-const gapsOf = remembered(({ applied, manifests = applied.map(({ manifest }) => manifest) }: Scene) => {
-  const accepted = new Set(applied.map(({ manifest }) => manifest))
+const gapsOf = remembered((scene: Scene) => {
+  const accepted = new Set(scene.applied.map(({ manifest }) => manifest))
+  const { unvalidated = [], manifests = [...accepted, ...unvalidated] } = scene
   const rejected = manifests.filter((manifest) => !accepted.has(manifest) && !isCustomResource(manifest))
   return {
     hasOperator: possibleCreator(inventoryOf(manifests), 'pods') !== undefined,

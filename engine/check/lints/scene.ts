@@ -18,6 +18,8 @@ export interface Scene {
   readonly hasInferredNodes?: boolean
   /** All manifests, including those that were rejected or skipped: they may supply what seems to be missing. */
   readonly manifests?: readonly Manifest[]
+  /** Custom resources without a CRD. They are only needed if `manifests` is absent. */
+  readonly unvalidated?: readonly Manifest[]
   /** Some of the input could not be read, and may contain what seems to be missing. */
   readonly hasUnreadInput?: boolean
   /** Objects that share the cluster: those of other applications and of `cluster.existing`. */
