@@ -12,7 +12,8 @@ const isPlaceholder = (image: string): boolean =>
 function mutableTag({ name, image }: Container): Result {
   if (!image || image.includes('@') || /:(?!latest$)[^/]+$/.test(image) || isPlaceholder(image)) return undefined
   const start = `container "${name}" uses the mutable tag "latest"`
-  return image.endsWith(':latest') ? `${start} in image "${image}"` : `${start}, because image "${image}" has no tag`
+  const end = image.endsWith(':latest') ? ` in image "${image}"` : `, because image "${image}" has no tag`
+  return { message: start + end, value: image }
 }
 
 export const IMAGES: Lints = {
