@@ -40,14 +40,14 @@ export function unpacked(path: string, content: FileContent): Unpacked {
   return { name: members[0]!.name.split('/', 1)[0]!, files: Object.fromEntries(files) }
 }
 
-const SUBCHART_ARCHIVE = /^((?:charts\/[^/]+\/)*charts\/[^/._][^/]*)\.tgz$/
+const SUBCHART_ARCHIVE = /^((?:charts\/[^/]+\/)*charts\/)[^/._][^/]*\.tgz$/
 
 /** One file of a chart as text, or the files inside it if it is a packaged subchart at any depth. */
 export function chartFiles(path: string, content: FileContent): Files {
   const folder = SUBCHART_ARCHIVE.exec(path)?.[1]
   if (folder === undefined) return { [path]: typeof content === 'string' ? content : textOfUtf8(content) }
-  const { files } = unpacked(path, content)
-  return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`${folder}/${inner}`, text]))
+  const { name, files } = unpacked(path, content)
+  return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`${folder}${name}/${inner}`, text]))
 }
 
 /** What stands at the front, and what at the end. */
