@@ -59,6 +59,7 @@ test('the written file does not change the result of a check', async () => {
   const before = await result()
   expect(await outputOf(init, folder)).toContain('2 applications, 1 stand-in image, 1 inferred node pool')
   expect(await result()).toEqual({ ...before, exit: 0 })
+  expect(await outputOf(check, folder, '--static')).toMatch(/Configured by .*kubefold\.yaml/)
 })
 
 test('the entries describe the repository, and are valid once enabled', () => {

@@ -44,7 +44,7 @@ export async function loadConfig(paths: readonly string[], explicitFile?: string
   // zod is slow to load, so only runs that have a Config pay for it.
   const { readConfig } = await import('../../engine/check/config/read.ts')
   const result = readConfig(text, file.split(sep).join('/'), { exists: existsSync })
-  if ('config' in result) return result.config
+  if ('config' in result) return { ...result.config, file }
   const problems = findingsText(result.findings, { color: wantsColor(process.stderr) })
   throw new UsageProblem(`${file} is not a valid Config\n\n${problems}\n`)
 }

@@ -90,6 +90,7 @@ export async function runCheckCommand(options: RunOptions): Promise<Report> {
   const forbidden = options.forbidsAssumptions ? assumptions.map(assumptionError) : []
   return {
     files: sources.fileCount,
+    ...(config.file && { configFile: config.file }),
     ...(nodeCount && { nodes: nodeCount }),
     ...{ seed, timeout, isStatic, checks },
     applications: results.map((result) => withoutRepeats(result, checks)),

@@ -33,6 +33,8 @@ export interface Report {
   readonly files: number
   /** `--nodes`, which the JSON reports if no application has a cluster. */
   readonly nodes?: number
+  /** The `kubefold.yaml` that applied. */
+  readonly configFile?: string
   readonly seed: number
   readonly timeout: Millis
   readonly isStatic: boolean

@@ -104,6 +104,7 @@ const warnings = (count: number): readonly Finding[] =>
 
 const FULL = report({
   files: 7,
+  configFile: '../kubefold.yaml',
   applications: [
     application({
       name: 'overlays/prod',

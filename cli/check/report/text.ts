@@ -166,6 +166,7 @@ function summaryBlock(report: Report, exit: number, paint: Paint): Block {
   const outcome = outcomeAt(report, exit)
   const offer = 'Add --scenarios all to test whether the workloads survive a drain, a rollout and the loss of a node.'
   return [
+    ...(report.configFile ? [paint('dim', `Configured by ${printable(report.configFile)}.`)] : []),
     scopeText(report),
     paint(outcome === 'failed' ? 'error' : outcome, `${verdictText(report, exit)}.`),
     ...(offersScenarios(report) ? [paint('dim', offer)] : []),

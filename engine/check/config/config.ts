@@ -37,6 +37,8 @@ export interface NodePool {
 }
 
 export interface Config {
+  /** The file that it was loaded from, if any. */
+  readonly file?: string
   /** Undefined if applications are to be discovered. */
   readonly sources?: readonly SourceConfig[]
   /** Patterns in .gitignore syntax, relative to `directory`. */

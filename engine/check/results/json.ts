@@ -79,6 +79,7 @@ export function reportJson(report: Report, exit: number) {
     files: report.files,
     nodes: nodesOf(report),
     seed: report.seed,
+    config: report.configFile ?? null,
     static: report.isStatic,
     readyAfterSeconds: inSeconds(readyAfterOf(report)),
     applications: applications.map(applicationJson),
