@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { checkDocuments, deployment, OWN_IMAGE, service } from '../../tests/check-fixtures.ts'
 import { seconds } from '../std/time.ts'
-import { checkDocuments, deployment, OWN_IMAGE, service } from './testing.ts'
 
 const CONFIG_MAP = '{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {color: red}}'
 
@@ -61,6 +61,14 @@ describe('an error is reported once, at its cause', () => {
     ['an autoscaler without requests', [deployment(), autoscaler('web')], /missing request for cpu/],
     ['a removed version', [deployment().replace('apps/v1', 'extensions/v1beta1')], /Use apiVersion: apps\/v1/],
     ['a misspelt kind', [deployment().replace('Deployment', 'Deploymnet')], /Did you mean "Deployment"/],
+    [
+      'a misspelt image of a CronJob',
+      [
+        deployment(),
+        '{apiVersion: batch/v1, kind: CronJob, metadata: {name: a}, spec: {schedule: "@daily", jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "redis:nope"}]}}}}}}',
+      ],
+      /redis has no tag "nope"/,
+    ],
     ['a second definition', [deployment(), deployment({ replicas: 3 })], /already defined at app.yaml:1:1/],
     [
       'an invalid HTTPRoute without its CRD',
@@ -111,12 +119,12 @@ test('a Service of a workload without Pods, and a Job that deletes itself, are n
   expect(text([deployment({ replicas: 0 }), service(), job])).toEqual([])
 })
 
-test('static mode finds invalid manifests and missing keys without running Pods', () => {
+test('static mode finds missing keys and unknown images without running Pods', () => {
   const result = checkDocuments(
     [CONFIG_MAP, deployment({ image: 'ngnix', container: configKey('settings', 'colour') })],
     { isStatic: true },
   )
-  expect(result.findings.map(({ rule }) => rule)).toEqual(['missing-key'])
+  expect(result.findings.map(({ rule }) => rule)).toEqual(['missing-key', 'not-ready'])
   expect([result.nodes, ...result.objects.map(({ verdict }) => verdict)]).toEqual([0, 'valid', 'valid'])
 })
 

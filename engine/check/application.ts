@@ -5,6 +5,7 @@ import type { Environment } from './cluster/environment.ts'
 import { install } from './cluster/install.ts'
 import { type PlanOptions, planCluster } from './cluster/plan.ts'
 import { NO_NODES, startCluster } from './cluster/start.ts'
+import { unpullableImages } from './cluster/unpullable-images.ts'
 import { findLints } from './lints/find.ts'
 import type { Choice } from './lints/lints.ts'
 import type { Finding } from './manifests/finding.ts'
@@ -65,7 +66,7 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
       ...applied.map(({ manifest }) => objectResult(manifest, 'valid')),
       ...unvalidated.map((manifest) => objectResult(manifest, 'unjudged')),
     ],
-    findings: [...findings, ...lints],
+    findings: [...findings, ...unpullableImages(planning.input.workloads, images), ...lints],
     assumptions: assumptions.filter(({ topic }) => topic !== 'add-ons'),
     scenarios: [],
   }

@@ -1,10 +1,10 @@
 /** Which objects of an application fail only because another one does. Reports name the root cause alone. */
-import type { HorizontalPodAutoscaler, Service } from '../../api/types.generated.ts'
+import type { HorizontalPodAutoscaler, PersistentVolume, Service } from '../../api/types.generated.ts'
 import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import { titleOf } from '../manifests/identity.ts'
-import { containersOf, type Workload } from '../manifests/inventory.ts'
-import { referencesOf } from '../manifests/references.ts'
+import { containersOf, type Entry, type Workload } from '../manifests/inventory.ts'
+import { claimsOf, referencesOf } from '../manifests/references.ts'
 import type { Planning } from './planning.ts'
 import { backendsOf } from './selectors.ts'
 
@@ -30,6 +30,15 @@ export function dependenciesOf(planning: Planning, images: ImageSettings): Depen
     void dependencies.set(title, [...(dependencies.get(title) ?? []), ...others])
   for (const { from, kind, namespace, name, isSoft } of referencesOf(input))
     if (!isSoft && kind !== 'IngressClass') add(titleOf(from), [`${kind} ${namespace && `${namespace}/`}${name}`])
+  const volumes = input.all<PersistentVolume>('PersistentVolume')
+  for (const { owner, spec, className = '' } of claimsOf(input)) {
+    const mayBind = ({ name, object }: Entry<PersistentVolume>): boolean =>
+      spec.volumeName ? name === spec.volumeName : (object.spec?.storageClassName ?? '') === className
+    add(
+      titleOf(owner.manifest),
+      volumes.filter(mayBind).map(({ manifest }) => titleOf(manifest)),
+    )
+  }
   for (const service of input.all<Service>('Service'))
     add(
       titleOf(service.manifest),

@@ -8,7 +8,7 @@ import { imageAssumptions } from '../images/assumptions.ts'
 import type { Applied } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
-import { titleOf } from '../manifests/identity.ts'
+import { kindOf, titleOf } from '../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { claimsOf } from '../manifests/references.ts'
@@ -20,6 +20,7 @@ import { describedPools, machinesOf, nodeAssumptions } from './nodes.ts'
 import { type PlanOptions, planCluster } from './plan.ts'
 import { type Readiness, type Simulated, simulate } from './simulate.ts'
 import { installAddOn, NO_NODES, runCommand, saveFiles, startCluster } from './start.ts'
+import { unpullableImages } from './unpullable-images.ts'
 
 export type { Environment } from './environment.ts'
 
@@ -117,6 +118,7 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
   const { environment, timeout = DEFAULT_TIMEOUT, onProgress, preset } = options
   const planning = planCluster(manifests, options, base.history.world, base.isPreset)
   const workloads = new Map(planning.input.workloads.map((workload) => [titleOf(workload.manifest), workload]))
+  const cronJobs = planning.input.workloads.filter(({ manifest }) => kindOf(manifest) === 'CronJob')
   const fallbacks: Fallback[] = []
   for (let retries = 0; ; retries++) {
     const rules = [...environment.config.images, ...fallbacks.map(({ rule }) => rule)]
@@ -138,7 +140,7 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
       readyAfter,
       images,
       hasInferredNodes: base.hasInferredNodes,
-      findings: [...installed.findings, ...diagnosed],
+      findings: [...installed.findings, ...diagnosed, ...unpullableImages(cronJobs, images)],
       assumptions: [
         ...imageAssumptions(manifests, images),
         ...fallbacks.map(({ assumption }) => assumption),

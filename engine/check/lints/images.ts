@@ -2,7 +2,6 @@
 import type { Container } from '../../api/types.generated.ts'
 import { isBadReference, parseImage } from '../../machine/runtime/image-reference.ts'
 import { OFFICIAL_NAMES } from '../../machine/runtime/official-names.ts'
-import { pullProblem } from './image-knowledge.ts'
 import type { Lints, Result } from './lint.ts'
 
 /** Tools such as Skaffold and kustomize replace a bare name like `frontend` with the image that they built. */
@@ -24,15 +23,6 @@ export const IMAGES: Lints = {
     fix: 'Pin a version or a digest.',
     field: 'image',
     check: mutableTag,
-  },
-  'unknown-image': {
-    subject: 'Container',
-    description: 'A container image is known not to exist.',
-    why: 'The Pod stays in ImagePullBackOff.',
-    fix: 'Correct the image, or describe it under `images` in kubefold.yaml.',
-    field: 'image',
-    onlyIn: 'static',
-    check: (container, { scene }) => pullProblem(scene, container),
   },
   'no-digest': {
     subject: 'Container',

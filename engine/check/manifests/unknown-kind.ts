@@ -29,6 +29,10 @@ function isMeantAsBuiltIn(manifest: Manifest): boolean {
 export const isCustomResource = (manifest: Manifest): boolean =>
   kindOf(manifest) !== '' && !isMeantAsBuiltIn(manifest) && !isConfigurationFile(manifest)
 
+const REMOVED: ReadonlyMap<string, string> = new Map([
+  ['PodSecurityPolicy', 'PodSecurityPolicy was removed in v1.25. Use Pod Security admission instead.'],
+])
+
 function notServed(manifest: Manifest, served: readonly ServedKind[], server: string): Finding {
   const [kind, apiVersion] = [kindOf(manifest), String(manifest.object.apiVersion)]
   const elsewhere = served.find((one) => one.kind === kind)
@@ -42,10 +46,11 @@ function notServed(manifest: Manifest, served: readonly ServedKind[], server: st
     kind,
     served.map((one) => one.kind),
   )
+  const fix = REMOVED.get(kind) ?? (meant && `Did you mean "${meant}"?`)
   return findingAt(manifest, ['kind'], 'error', {
     rule: RULE,
     message: `${server} has no kind "${kind}" in ${apiVersion}`,
-    ...(meant && { fix: `Did you mean "${meant}"?` }),
+    ...(fix && { fix }),
   })
 }
 

@@ -158,7 +158,7 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
       ? judgeSearch({ check, initial: initialStateOf(deployed), result, report })
       : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? '' : ` with --seed ${unreadySeed}`, report)
   const warnings = deployed.findings.filter((finding) => !isError(finding) && !verdicts.findings.includes(finding))
-  const lintFindings = findLints(deployed, [environment.config.lints, lints, check.lints])
+  const lintFindings = findLints(deployed, [lints, check.lints, environment.config.lints])
   return {
     ...verdicts,
     runs: result.runs,

@@ -23,11 +23,3 @@ spec:
   - name: web
     image: nginx:1.27
     imagePullPolicy: IfNotPresent # fix: imagePullPolicy: Always
-### unknown-image
-apiVersion: v1
-kind: Pod
-metadata: {name: web}
-spec:
-  containers:
-  - name: web
-    image: ngnix:1.27 # fix: image: nginx:1.27

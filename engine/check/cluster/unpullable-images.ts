@@ -1,0 +1,16 @@
+/** Images that cannot be pulled, found without running the Pods that use them. */
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { classifyImage } from '../images/classify.ts'
+import type { Finding } from '../manifests/finding.ts'
+import { findingAt } from '../manifests/identity.ts'
+import { containersOf, type Workload } from '../manifests/inventory.ts'
+
+export const unpullableImages = (workloads: readonly Workload[], images: ImageSettings): readonly Finding[] =>
+  workloads.flatMap((workload) =>
+    containersOf(workload).flatMap(({ container, path }) => {
+      const image = container.image ? classifyImage(container.image, images, container) : undefined
+      if (image?.is !== 'unavailable') return []
+      const message = `container "${container.name}" cannot pull "${container.image}": ${image.reason}`
+      return findingAt(workload.manifest, [...path, 'image'], 'error', { rule: 'not-ready', message, fix: image.fix })
+    }),
+  )
