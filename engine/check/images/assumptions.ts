@@ -1,6 +1,9 @@
 /** Lists the images of the input that run as stand-ins. */
 import type { Container, Pod } from '../../api/types.generated.ts'
+import { modelLimitOf } from '../../machine/images/stand-in/model-limits.ts'
+import { type ImageReference, parseImage } from '../../machine/runtime/image-reference.ts'
 import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { resolveImage } from '../../machine/runtime/resolve-image.ts'
 import { isList, isMap, treeAt } from '../../std/tree.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
@@ -42,10 +45,28 @@ function containersIn({ object }: Manifest): readonly ContainerInManifest[] {
 const STAND_IN = 'runs as a stand-in that starts at once, listens on its ports and passes its probes'
 const PRELOADED = 'is already on every node, because its imagePullPolicy is Never'
 
+const isListOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =>
+  value === undefined || (Array.isArray(value) && value.every(isItem))
+
+/** A container with malformed fields gets a validation error instead. */
+function limitOf(container: Container, settings: ImageSettings): string | undefined {
+  const { command, args, env, volumeMounts, image } = container
+  const isWellFormed =
+    [command, args].every((list) => isListOf(list, (item) => typeof item === 'string')) &&
+    [env, volumeMounts].every((list) => isListOf(list, (item) => typeof item === 'object' && item !== null))
+  const resolved = resolveImage(parseImage(image!) as ImageReference, settings, container)
+  return isWellFormed && resolved.is === 'modelled' ? modelLimitOf(container, resolved.image) : undefined
+}
+
 function messagesFor({ container }: ContainerInManifest, settings: ImageSettings): readonly string[] {
   const { is } = classifyImage(container.image!, settings, container)
   if (settings.unknownImages === 'fail' || is === 'described' || is === 'unavailable') return []
-  return [...(is === 'stand-in' ? [STAND_IN] : []), ...(container.imagePullPolicy === 'Never' ? [PRELOADED] : [])]
+  const limit = is === 'modelled' && limitOf(container, settings)
+  return [
+    ...(is === 'stand-in' ? [STAND_IN] : []),
+    ...(limit ? [`runs as a stand-in, because ${limit}`] : []),
+    ...(container.imagePullPolicy === 'Never' ? [PRELOADED] : []),
+  ]
 }
 
 /** One assumption for each image and message, at the first place that uses the image. */

@@ -10,7 +10,10 @@ const WORDS: ReadonlySet<string> = new Set(
   `a alpha alpine apache b beta bionic bookworm bullseye buster centos cli community core corretto current debian duke ea edge enterprise
 experimental fastcgi focal forky fpm glibc jammy jdk jessie jre latest linux lts m mainline management musl noble oldstable openjdk oracle
 oraclelinux otel perl php rc resolute rolling scratch sid slim stable standalone stretch temurin testing threaded trixie trusty u ubi ubuntu
-uclibc unstable v xenial zts`.split(/\s+/),
+uclibc unstable v xenial zts M RC adoptopenjdk al argon artful backports bit boron buggy builder carbon chakracore cosmic data devel disco
+dubnium eoan erbium fermium gallium groovy hirsute hotspot hydrogen impish innovation iron jod kinetic krypton lithium ltsc lunar mantic meta
+minimal nanoserver nouveau oldoldstable onbuild openj oracular plucky preview production questing rawhide sac stonking tip wheezy
+windowsservercore yakkety zesty`.split(/\s+/),
 )
 
 const isKnownWord = (word: string): boolean => WORDS.has(word)
@@ -36,8 +39,11 @@ function isPlausibleVersion(asked: readonly number[], versions: string): boolean
 /** Tags that are dates, or years and months. */
 const DATE = /^20\d\d(?:\d{4})?(?!\d)/
 
+/** Traefik names each release, and OpenJDK publishes early builds far ahead. */
+const UNPREDICTABLE = ['openjdk', 'traefik']
+
 export function isPlausibleTag(name: string, tag: string): boolean {
-  if (!Object.hasOwn(OFFICIAL_VERSIONS, name)) return true
+  if (!Object.hasOwn(OFFICIAL_VERSIONS, name) || UNPREDICTABLE.includes(name)) return true
   if (!(tag.match(/[a-z]+/gi) ?? []).every(isKnownWord)) return false
   const version = DATE.test(tag) ? undefined : /^v?(\d+(?:\.\d+)*)/.exec(tag)?.[1]
   const versions = OFFICIAL_VERSIONS[name as keyof typeof OFFICIAL_VERSIONS]

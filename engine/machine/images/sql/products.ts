@@ -6,7 +6,17 @@ export const MYSQL: Product = {
   isMysql: true,
   directory: '/var/lib/mysql',
   ready: '[System] [Server] /usr/sbin/mysqld: ready for connections. port: 3306  MySQL Community Server - GPL.',
-  needs: ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD', 'MARIADB_ROOT_PASSWORD'],
+  needs: [
+    'MYSQL_ROOT_PASSWORD',
+    'MYSQL_ALLOW_EMPTY_PASSWORD',
+    'MYSQL_RANDOM_ROOT_PASSWORD',
+    'MYSQL_ROOT_PASSWORD_FILE',
+    'MARIADB_ROOT_PASSWORD',
+    'MARIADB_ROOT_PASSWORD_FILE',
+    'MARIADB_ROOT_PASSWORD_HASH',
+    'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
+    'MARIADB_RANDOM_ROOT_PASSWORD',
+  ],
   complains: `[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified
     You need to specify one of the following as an environment variable:
     - MYSQL_ROOT_PASSWORD

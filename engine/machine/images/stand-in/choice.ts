@@ -3,6 +3,7 @@ import type { Container, Pod } from '../../../api/types.generated.ts'
 import { isBadReference, parseImage } from '../../runtime/image-reference.ts'
 import type { ImageSettings, StandIn } from '../../runtime/image-settings.ts'
 import { resolveImage } from '../../runtime/resolve-image.ts'
+import { modelLimitOf } from './model-limits.ts'
 
 const UNDESCRIBED: StandIn = {}
 
@@ -12,5 +13,7 @@ export function standInFor(settings: ImageSettings, _pod: Pod, container: Contai
   if (isBadReference(reference)) return undefined
   const resolved = resolveImage(reference, settings, container)
   if (resolved.is === 'described') return { rule: resolved.rule }
-  return resolved.is === 'stand-in' ? UNDESCRIBED : undefined
+  const isBeyondModel =
+    resolved.is === 'modelled' && settings.unknownImages === 'stand-in' && modelLimitOf(container, resolved.image)
+  return resolved.is === 'stand-in' || isBeyondModel ? UNDESCRIBED : undefined
 }

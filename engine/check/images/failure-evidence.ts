@@ -1,0 +1,58 @@
+/** Collects what a failing container left behind, for judging whether its failure is real. */
+import type { Container, ContainerStatus, Pod } from '../../api/types.generated.ts'
+import type { World } from '../../cluster/world.ts'
+import { recordIn } from '../../machine/kubelet/resting-pod.ts'
+import { imageOf } from '../../machine/runtime/image-store.ts'
+import { textOf } from '../../machine/runtime/process.ts'
+import { getSorted } from '../../std/sorted.ts'
+
+export interface Failure {
+  readonly world: World
+  readonly pod: Pod
+  readonly container: Container
+  readonly repository: string
+  /** The model of the image's server, such as `nginx`; '' if the image has none. */
+  readonly server: string
+  /** Its command and arguments, as one text. */
+  readonly script: string
+  /** The commands of its exec probes and of its postStart hook, as one text. */
+  readonly checks: string
+  /** Its logs and termination messages. */
+  readonly output: string
+}
+
+function isFailing(pod: Pod, container: Container, status: ContainerStatus | undefined): boolean {
+  if (!status || (status.state?.terminated ?? status.lastState?.terminated)?.reason === 'OOMKilled') return false
+  const isInit = pod.spec.initContainers?.includes(container) && container.restartPolicy !== 'Always'
+  const mustFinish = isInit || pod.spec.restartPolicy !== 'Always'
+  if (mustFinish) return status.state?.terminated?.exitCode !== 0
+  return !status.ready || status.restartCount > 0
+}
+
+function failureOf(world: World, pod: Pod, container: Container): Failure | undefined {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
+  const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name)
+  const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
+  const record = machine && recordIn(machine, pod.metadata.uid)
+  const runs = record?.runtime.containers.filter(({ name }) => name === container.name) ?? []
+  const image = runs[0] && !runs[0].standIn && imageOf(machine!.images, runs[0].imageDigest)
+  if (!image || !isFailing(pod, container, status)) return undefined
+  const logs = record!.processes.filter(({ container: id }) => runs.some((run) => run.id === id))
+  const { command = [], args = [], startupProbe, readinessProbe, livenessProbe, lifecycle } = container
+  const handlers = [startupProbe, readinessProbe, livenessProbe, lifecycle?.postStart]
+  const [server = ''] = image.content.executables?.[0]?.program.split(' ') ?? []
+  return {
+    world,
+    pod,
+    container,
+    repository: image.repository,
+    server: server === 'busybox-httpd' ? '' : server,
+    script: [...command, ...args].join(' '),
+    checks: handlers.flatMap((handler) => handler?.exec?.command?.join(' ') ?? []).join('\n'),
+    output: [...logs.map(({ output }) => textOf(output)), ...runs.map(({ message }) => message)].join('\n'),
+  }
+}
+
+/** The containers of a Pod that run a model, were started, and crashed, hang or are not ready. */
+export const failuresOf = (world: World, pod: Pod): readonly Failure[] =>
+  [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap((one) => failureOf(world, pod, one) ?? [])

@@ -1,0 +1,30 @@
+/** Uses of a modelled image that its model cannot follow, as far as the container's spec shows. */
+import type { Container } from '../../../api/types.generated.ts'
+import { baseName } from '../../runtime/file-tree.ts'
+import { type ImageContent, startedWith } from '../../runtime/image-content.ts'
+
+const commandLineOf = ({ command, args }: Container, image: ImageContent): readonly string[] =>
+  command ? [...command, ...(args ?? [])] : startedWith(image, args ?? image.command ?? [])
+
+const CONFIGURATION_PATHS: Readonly<Record<string, RegExp>> = {
+  httpd: /^\/usr\/local\/apache2\/conf/,
+  nginx: /^\/(?:etc\/nginx\/templates|docker-entrypoint\.d)/,
+}
+
+/** `--port=3307`, `-p 5433`, `-c port=5433`. */
+const PORT_OPTION = /^(?:(?:--)?port(?:=|$)|-[pP]\d*$)/
+
+/** Why the container runs as a stand-in, as a clause; undefined if the model can run it. */
+export function modelLimitOf(container: Container, image: ImageContent): string | undefined {
+  const [first = '', ...args] = commandLineOf(container, image)
+  const name = baseName(first)
+  const [program = ''] = image.executables?.find(({ path }) => baseName(path) === name)?.program.split(' ') ?? []
+  const isPythonApp = program === 'python' && !args.includes('-c') && !args.includes('http.server')
+  const isOwnCode = program === 'interpreter' || program === 'stand-in' || (isPythonApp && args.includes('-m'))
+  if (isOwnCode && args.length > 0) return `the code that ${name} runs is not modelled`
+  const configuration = container.volumeMounts?.find(({ mountPath }) => CONFIGURATION_PATHS[program]?.test(mountPath))
+  if (configuration) return `its configuration in ${configuration.mountPath} is not modelled`
+  const hasOwnPort = args.some((arg) => PORT_OPTION.test(arg)) || container.env?.some((one) => one.name === 'PGPORT')
+  const isDatabase = program === 'postgres' || program === 'mysql'
+  return isDatabase && hasOwnPort ? 'a database on another port is not modelled' : undefined
+}
