@@ -2,6 +2,7 @@
 import type { Pod } from '../../api/types.generated.ts'
 import type { ImageRule, ImageSettings } from '../../machine/runtime/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
+import { untrustedImages } from '../images/untrusted.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { statusesOf } from '../manifests/pod-problems.ts'
@@ -16,6 +17,7 @@ export interface Fallback {
 interface Untrusted {
   readonly image: string
   readonly reason: string
+  readonly rule?: ImageRule
 }
 
 /** The data of an assumed Secret is made up, so a program that rejects it proves nothing. */
@@ -28,18 +30,27 @@ function crashedOnPlaceholder(pod: Pod): readonly Untrusted[] {
     .map(({ image = '' }) => ({ image, reason: 'it reads a Secret or ConfigMap whose data is not in the input' }))
 }
 
-export function fallbacksFor({ failures }: Simulated, planning: Planning, images: ImageSettings): readonly Fallback[] {
+export function fallbacksFor(
+  { failures, world }: Simulated,
+  planning: Planning,
+  images: ImageSettings,
+): readonly Fallback[] {
   const usingPlaceholders = new Set([...planning.usingPlaceholders].map(titleOf))
   const fallbacks = failures.flatMap(({ manifest, why: { pods } }) =>
-    (usingPlaceholders.has(titleOf(manifest)) ? pods.flatMap(crashedOnPlaceholder) : [])
+    [
+      ...untrustedImages(world, pods),
+      ...(usingPlaceholders.has(titleOf(manifest)) ? pods.flatMap(crashedOnPlaceholder) : []),
+    ]
       .filter(({ image }) => classifyImage(image, images).is === 'modelled')
-      .map(({ image, reason }): Fallback => {
+      .map(({ image, reason, rule = { match: image } }: Untrusted): Fallback => {
         const message = `runs as a stand-in instead of kubefold's model of it: ${reason}`
         return {
-          rule: { match: image },
+          rule,
           assumption: { topic: 'images', subject: image, message, place: manifest.place },
         }
       }),
   )
-  return [...new Map(fallbacks.map((fallback) => [fallback.rule.match, fallback])).values()]
+  return [
+    ...new Map(fallbacks.map((fallback) => [`${fallback.rule.match} ${fallback.rule.container}`, fallback])).values(),
+  ]
 }

@@ -74,7 +74,7 @@ function namesBackedService({ world, script, checks, container }: Failure): bool
 const CLIENT =
   /\b(?:psql|pg_\w+|mysql(?!d\b)\w*(?= -)|mariadb-\w+|redis-cli|mongosh|kubectl|apk|apt-get|pip3?|npm|git)\b/
 
-const CONNECTS = /\b(?:nc|nslookup|getent|dig|ping|telnet|curl|wget)\b/
+const CONNECTS = /\b(?:nc|nslookup|getent|dig|ping|telnet|curl|wget)(?=\s)/
 
 const dependency: Doubt = (failure) => {
   const { script, checks, output } = failure
@@ -104,7 +104,7 @@ const execCheck: Doubt = ({ checks, container, pod }) => {
 
 const SHELL_COMMAND = /^(?:\S*\/)?(?:(?:ba|a)?sh|false|true|sleep|echo|cat)\b/
 
-const customServer: Doubt = ({ server, script, container, repository, output }) => {
+const customServer: Doubt = ({ server, script, container, repository, output, probesClosedPort }) => {
   if (server === '') return undefined
   const startsServer =
     !SHELL_COMMAND.test(script) ||
@@ -115,7 +115,7 @@ const customServer: Doubt = ({ server, script, container, repository, output }) 
   const isConfigured = container.volumeMounts?.some(({ mountPath }) =>
     /^\/etc\/(?:nginx|mysql|postgres)/.test(mountPath),
   )
-  const isBroken = /\[emerg\](?! open\(\) "\/etc)/.test(output)
+  const isBroken = (server === 'nginx' && probesClosedPort) || /\[emerg\](?! open\(\) "\/etc)/.test(output)
   if (isConfigured && !isBroken) return 'its configuration files are not fully modelled'
   return server === 'wordpress' ? 'WordPress is only partly modelled' : undefined
 }

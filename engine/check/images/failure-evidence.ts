@@ -1,6 +1,7 @@
 /** Collects what a failing container left behind, for judging whether its failure is real. */
 import type { Container, ContainerStatus, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
+import { probedPortsOf } from '../../machine/images/stand-in/ports.ts'
 import { recordIn } from '../../machine/kubelet/resting-pod.ts'
 import { imageOf } from '../../machine/runtime/image-store.ts'
 import { textOf } from '../../machine/runtime/process.ts'
@@ -19,6 +20,8 @@ export interface Failure {
   readonly checks: string
   /** Its logs and termination messages. */
   readonly output: string
+  /** It listens, but a probe connects to another port. */
+  readonly probesClosedPort: boolean
 }
 
 function isFailing(pod: Pod, container: Container, status: ContainerStatus | undefined): boolean {
@@ -41,7 +44,10 @@ function failureOf(world: World, pod: Pod, container: Container): Failure | unde
   const { command = [], args = [], startupProbe, readinessProbe, livenessProbe, lifecycle } = container
   const handlers = [startupProbe, readinessProbe, livenessProbe, lifecycle?.postStart]
   const [server = ''] = image.content.executables?.[0]?.program.split(' ') ?? []
+  const ports = record!.processes.flatMap((one) => one.ports)
+  const probed = probedPortsOf(container)
   return {
+    probesClosedPort: ports.length > 0 && probed.some((port) => !ports.includes(port)),
     world,
     pod,
     container,

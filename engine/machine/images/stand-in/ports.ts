@@ -7,18 +7,20 @@ import { imageOf } from '../../runtime/image-store.ts'
 import type { Kernel } from '../program.ts'
 import { standInFor } from './choice.ts'
 
-/** The ports that a container declares, and those that its probes and hooks connect to. */
-export function portsNamedBy(container: Container): readonly number[] {
-  const { livenessProbe, readinessProbe, startupProbe, lifecycle, ports = [] } = container
+/** The ports that a container's probes and hooks connect to. */
+export function probedPortsOf(container: Container): readonly number[] {
+  const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container
   const probed = [livenessProbe, readinessProbe, startupProbe].map(
     (probe) => probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port,
   )
   const hooked = [lifecycle?.postStart?.httpGet?.port, lifecycle?.preStop?.httpGet?.port]
-  const asked = [...probed, ...hooked].flatMap((port) =>
-    port === undefined ? [] : (portNumber(container, port) ?? []),
-  )
-  return [...ports.map(({ containerPort }) => containerPort), ...asked]
+  return [...probed, ...hooked].flatMap((port) => (port === undefined ? [] : (portNumber(container, port) ?? [])))
 }
+
+export const portsNamedBy = (container: Container): readonly number[] => [
+  ...(container.ports ?? []).map(({ containerPort }) => containerPort),
+  ...probedPortsOf(container),
+]
 
 type ServiceIndex = ReadonlyMap<string, readonly Service[]>
 
