@@ -36,6 +36,10 @@ test('earlier names mean the same as the standard names', () => {
   })
 })
 
+test('times are whole milliseconds', () => {
+  expect(read(`{${READY}, duration: 1.1s}`).check?.duration).toBe(1100)
+})
+
 test('an error in an alias points at the alias', () => {
   expect(read(`{${READY}, lasts: soon}`).errors).toMatchObject([{ path: ['spec', 'lasts'] }])
 })

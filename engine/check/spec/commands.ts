@@ -86,6 +86,20 @@ export function unmodelledCommand(step: CommandStep, output: readonly string[]):
   }
 }
 
+const CHANGES_BY_SELECTOR = /\b(delete|rollout|scale|set|label|annotate|drain|cordon)\b.*\s(-l|--selector)\b/
+
+/** kubectl exits with 0 if a selector matches nothing. */
+export function unmatchedCommand(step: CommandStep, output: readonly string[]): Problem | undefined {
+  if (step.mayFail || !CHANGES_BY_SELECTOR.test(step.run)) return undefined
+  if (!output.some((line) => line.startsWith('No resources found'))) return undefined
+  return {
+    ...about(step),
+    message: `the selector of ${titleOf(step)} matched nothing`,
+    details: transcript(step.run, output),
+    fix: 'Correct the selector or the namespace, or set `mayFail: true` on the step.',
+  }
+}
+
 const WAITED = `within ${formatDuration(COMMAND_TIMEOUT)} after the end of the run`
 
 export const unfinishedCommand = (step: CommandStep, output: readonly string[], blocked: number): Problem => ({

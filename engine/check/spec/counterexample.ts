@@ -74,7 +74,8 @@ export function reproduce({ seed, run: found }: FailedRun): Reproduced {
   const duration = durationOf(found.check)
   const withSteps = replay(check, found)
   const isReproduced = withSteps.run.violation !== undefined && failureKey(withSteps.run) === failureKey(found)
-  const replayed = isReproduced ? withSteps : replay({ ...check, duration }, found)
+  const pinned = isReproduced ? withSteps : replay({ ...check, duration }, found)
+  const replayed = pinned.run.violation ? pinned : { run: found, entries: [] }
   const { run } = replayed
   const [violation, shared, timeline] = [run.violation!, sharedOf(run), timelineOf(replayed)]
   const outage = outageOf(run, violation)

@@ -20,7 +20,7 @@ import {
   workloadsNamed,
 } from './objects.ts'
 import type { Problem } from './problem.ts'
-import { createProbe, type Probe, type Traffic } from './traffic.ts'
+import { createProbe, isExternalHost, type Probe, parseDestination, type Traffic } from './traffic.ts'
 
 /** The first kind with a name wins, so `events` are those of the core group. */
 export const kindNamed = (name: string): ServedKind | undefined =>
@@ -107,12 +107,20 @@ function unenforcedPolicy(world: World): Problem | undefined {
   }
 }
 
-function isAnswered(context: Context, probe: Probe): boolean {
+function externalHost(world: World, destination: string): Problem | undefined {
+  if (!isExternalHost(world, parseDestination(destination).host)) return undefined
+  return {
+    message: `${destination} is outside the cluster, which is not modelled`,
+    fix: 'Name a Service that has Pods.',
+  }
+}
+
+function isAnswered(context: Context, destination: string, probe: Probe): boolean {
   const { world } = context.snapshot
   const traffic = probe(world)
-  const policy = unenforcedPolicy(world)
+  const unmodelled = externalHost(world, destination) ?? unenforcedPolicy(world)
   context.traffic.set(probe, traffic)
-  if (policy) context.unmodelled ??= policy
+  if (unmodelled) context.unmodelled ??= unmodelled
   return isPartial(traffic) ? context.partialTraffic : traffic.successes > 0
 }
 
@@ -160,9 +168,9 @@ const functionTable = (context: () => Context, probe: Library['probe'], readsSta
   'objects(string): list(dyn)': (resource: string) => customObjects(context(), resource, readsStatus),
   'rolledOut(): bool': () => isRolledOut(workloadsFor(context().snapshot.world, undefined)),
   'rolledOut(dyn): bool': (workload: Value) => isRolledOut(workloadsFor(context().snapshot.world, workload)),
-  'answers(string): bool': (destination: string) => isAnswered(context(), probe(destination)),
+  'answers(string): bool': (destination: string) => isAnswered(context(), destination, probe(destination)),
   'reaches(string, string): bool': (selector: string, destination: string) =>
-    withMatcher(selector, () => isAnswered(context(), probe(destination, selector))),
+    withMatcher(selector, () => isAnswered(context(), destination, probe(destination, selector))),
 })
 
 /** What an expression reads. */

@@ -55,9 +55,11 @@ export function readinessOf(world: World, object: KubeObject): Verdict {
 export const objectAt = (world: World, { resource, key }: ObjectRef): KubeObject | undefined =>
   getObject(world.server.store, resource, key)
 
+/** A Job had completed when the run started, and `ttlSecondsAfterFinished` may remove it since. */
 export function readinessAt(world: World, ref: ObjectRef): Verdict {
   const object = objectAt(world, ref)
-  return object ? readinessOf(world, object) : judge(world, ref.resource, ref.key)
+  if (object) return readinessOf(world, object)
+  return ref.resource === 'jobs.batch' ? { is: 'ready' } : judge(world, ref.resource, ref.key)
 }
 
 export const allReady = ({ world, applied }: Snapshot): boolean =>

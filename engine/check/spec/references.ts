@@ -63,13 +63,11 @@ function unknownService(world: World, host: string, namespace: string): Problem 
   const hosts = services.map((one) => (one.namespace === namespace ? one.name : `${one.name}.${one.namespace}`))
   return {
     message: `there is no Service "${host}" for a client in the namespace "${namespace}"`,
-    fix: didYouMean(host, hosts) ?? 'Name a Service of the manifests. Hosts outside the cluster are not modelled.',
+    fix: didYouMean(host, hosts) ?? 'Name a Service of the manifests.',
   }
 }
 
 function unusableService(service: Service, port: number): Problem {
-  if (service.spec.type === 'ExternalName')
-    return { message: `${nameOf(service)} points outside the cluster, which is not modelled` }
   if (hasPort(service, port))
     return { message: `${nameOf(service)} never had a ready endpoint`, fix: 'Check the selector of the Service.' }
   const ports = (service.spec.ports ?? []).map((one) => one.port).join(', ')

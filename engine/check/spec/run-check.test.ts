@@ -140,6 +140,7 @@ describe('inconclusive results', () => {
     [`always: "pods.labelled('app=wbe').size() < 5"`, 'Did you mean "app=web"?'],
     [`always: "objects('widget.example.com').size() == 0"`, 'Did you mean "widgets.example.com"?'],
     [`never: "rolledOut('Deployment/wbe')"`, 'Did you mean "Deployment/web"?'],
+    [`always: "reaches('app=client', 'example.com:443')"`, 'is outside the cluster'],
     ['always: "statefulsets.all(s, ready(s))"', 'the list statefulsets was always empty'],
     [`never: "deployments.exists(d, d.metadata.name == 'wbe' && !ready(d))"`, 'was never "wbe"'],
     ['when: "pods.size() > 9", then: ready', 'the "when" condition was never true in 1 run'],
@@ -168,6 +169,7 @@ describe('inconclusive results', () => {
     ['{fault: NodeDrain, target: node-1}', 'a drain did not finish'],
     ['{run: kubectl drain node-1 --ignore-daemonsets}', 'a drain did not finish'],
     ['{run: kubectl get pods -w}, {run: kubectl delete deploy web}', 'so the commands after it never ran'],
+    ['{run: kubectl delete pod -l app=wbe}', 'the selector of step 1 matched nothing'],
     ['{run: "helm install a oci://example.com/a"}', 'uses something that is not modelled'],
   ])('the steps %s', (steps, message) => {
     const { outcome, verdicts, text } = once(`steps: [${steps}], ${SURVIVES}`, WEB + BUDGET)
@@ -209,6 +211,15 @@ describe('conditions', () => {
     const spec = `steps: [{fault: PodDeletion, target: app=web}], expect: [{always: "answers('web:80')"}]`
     expect(once(spec).text).toContain('Add a preStop hook')
     expect(once(spec, GRACEFUL).outcome).toBe('passed')
+  })
+
+  test('a Job that is removed after it has completed still counts as ready', () => {
+    const job = `---
+{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {ttlSecondsAfterFinished: 60, template: {spec: {restartPolicy: Never, containers: [{name: a, image: "busybox:1.37", command: ["true"]}]}}}}`
+    expect(once('expect: [{always: ready}, {eventually: jobs.size() == 0}]', WEB + job).verdicts).toEqual([
+      'held',
+      'held',
+    ])
   })
 
   test('answers() follows a headless Service', () => {

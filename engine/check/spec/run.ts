@@ -24,6 +24,7 @@ import {
   TERMINAL,
   unfinishedCommand,
   unfinishedDrain,
+  unmatchedCommand,
   unmodelledCommand,
 } from './commands.ts'
 import { type Fault, type FaultKind, injectionFacts, recoveryFacts, targetsOf } from './faults.ts'
@@ -54,9 +55,9 @@ export interface Violation {
   readonly snapshot: Snapshot
 }
 
-/** `failed`: a command. `no target`: a fault step. `blocked`: commands never ran. */
+/** `failed`: a command. `no target`: a fault step. `no match`: a selector in a command. `blocked`: commands never ran. */
 export interface StepProblem extends Problem {
-  readonly kind: 'failed' | 'no target' | 'unmodelled' | 'unfinished' | 'blocked'
+  readonly kind: 'failed' | 'no target' | 'no match' | 'unmodelled' | 'unfinished' | 'blocked'
 }
 
 type Scheduled = { readonly at: Millis } & (
@@ -131,8 +132,10 @@ function perform(run: Run, fact: Fact): void {
 function finishCommand(run: Run, step: CommandStep, outputStart: number): void {
   const [code, output] = [exitCodeOf(run.world), outputSince(run.world, outputStart)]
   const unmodelled = unmodelledCommand(step, output)
+  const unmatched = run.injected.length === 0 && unmatchedCommand(step, output)
   if (unmodelled) run.problems.push({ ...unmodelled, kind: 'unmodelled' })
   else if (code !== 0 && !step.mayFail) run.problems.push({ ...failedCommand(step, code, output), kind: 'failed' })
+  else if (unmatched) run.problems.push({ ...unmatched, kind: 'no match' })
   openGate(run, step.name)
 }
 

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
 import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/named.ts'
 import { lintChoice } from '../config/schema.ts'
-import { duration } from '../schema/scalars.ts'
+import { duration as anyDuration } from '../schema/scalars.ts'
 import { FAULT_KINDS } from './faults.ts'
 
 export const CHECK_VERSION = 'kubefold/v1'
@@ -29,6 +29,9 @@ export const DEFAULTS = {
 } as const
 
 const ADD_ON_NAMES = [...Object.keys(ADD_ONS).map((path) => path.replace(/^add-ons\/|\.yaml$/g, '')), 'gateway-api']
+
+/** The clock counts whole milliseconds, and `1.1s` is not exactly 1100 in floating point. */
+const duration = anyDuration.transform(Math.round)
 
 const text = z.string().min(1)
 

@@ -30,7 +30,7 @@ export interface SearchResult {
   failure?: FailedRun
   /** A seed with which the manifests did not become ready. */
   unreadySeed?: number
-  /** The first run with a command that did not finish or is not modelled. */
+  /** The first run with a command that did not finish, matched nothing or is not modelled. */
   incomplete?: FailedRun & { readonly problem: StepProblem }
   readonly reached: Set<Expectation>
   readonly unmodelled: Map<Expectation, Problem>

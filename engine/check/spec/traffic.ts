@@ -41,6 +41,17 @@ export function serviceNamed(world: World, namespace: string, host: string): Nam
   return parent?.spec.clusterIP === 'None' ? { service: parent, hostname: first } : undefined
 }
 
+const PUBLIC_DOMAIN = /\.(com|org|net|io|dev|cloud)\.?$/
+
+/** A public domain name, or the name of an ExternalName Service. */
+export function isExternalHost(world: World, host: string): boolean {
+  const services = listObjects(world.server.store, 'services') as readonly Service[]
+  const named = services.filter(({ metadata }) => metadata.name === host.split('.')[0])
+  if (named.length > 0) return named.every(({ spec }) => spec.type === 'ExternalName')
+  const isNamespace = getObject(world.server.store, 'namespaces', host.split('.')[1] ?? '') !== undefined
+  return PUBLIC_DOMAIN.test(host) && !isNamespace
+}
+
 export function readyEndpoints(world: World, { service: { metadata }, hostname }: NamedService): readonly string[] {
   return (listObjects(world.server.store, SLICES, metadata.namespace) as readonly EndpointSlice[])
     .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name)

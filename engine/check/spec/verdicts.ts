@@ -67,7 +67,7 @@ function judgeFailedStep(judging: Judging, failure: FailedRun, error: Problem): 
 }
 
 function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
-  const unfinished = failure.run.problems.find(({ kind }) => kind === 'unfinished')
+  const ineffective = failure.run.problems.find(({ kind }) => kind === 'unfinished' || kind === 'no match')
   const reproduced = reproduce(failure)
   const { counterexample, shared, violation } = reproduced
   const { expectation } = violation.monitor
@@ -75,10 +75,10 @@ function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
   const isCrash = allStepsOf(failure.run).some((step) => 'fault' in step && step.fault === 'ContainerCrash')
   const isConnection = violation.problem.message.endsWith('which is not listening')
   const suggestion = unmatched?.fix?.startsWith('Did you mean') ? unmatched.fix : undefined
-  const fix = suggestion ?? unfinished?.fix ?? (isCrash && isConnection ? UNAVOIDABLE : violation.problem.fix)
+  const fix = suggestion ?? ineffective?.fix ?? (isCrash && isConnection ? UNAVOIDABLE : violation.problem.fix)
   const details = [
     ...(expectation.because ? [`Because: ${expectation.because}`] : []),
-    ...[unmatched, unfinished].flatMap((note) => (note ? [`Note: ${note.message}.`] : [])),
+    ...[unmatched, ineffective].flatMap((note) => (note ? [`Note: ${note.message}.`] : [])),
     ...counterexampleLines(reproduced),
   ]
   const message = `${titleOf(expectation)} is broken: ${expectation.says}`
