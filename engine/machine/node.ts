@@ -104,14 +104,23 @@ function nodeBody(turn: Turn): Draft {
 
 /** A kubelet that comes back finds what it had: workers begin anew, and pods that went meanwhile are ended. */
 export function takeUpPods(turn: Turn): void {
+  // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
+  if (turn.machine.pulls.length > 0) turn.machine = { ...turn.machine, pulls: [] }
   const bound = turn.at.view.by<Pod>('pods', 'node', turn.machine.name)
   const pods = turn.machine.manifests ? staticPods().withStatic(turn, bound) : bound
   const wanted = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
   const uids: string[] = []
   visitSorted(turn.machine.pods, (_record, uid) => void uids.push(uid))
-  for (const uid of uids) takeUp(turn, recordOf(turn, uid)!, wanted.get(uid))
+  for (const uid of uids) takeUp(turn, withoutUnstarted(recordOf(turn, uid)!), wanted.get(uid))
   for (const [uid, pod] of wanted) if (!recordOf(turn, uid)) keepRecord(turn, added(turn, pod))
   if (turn.machine.manifests) staticPods().readManifests(turn)
+}
+
+/** Containers that were created but not started are created again. */
+function withoutUnstarted(record: PodRecord): PodRecord {
+  const containers = record.runtime.containers.filter(({ state }) => state !== 'created')
+  const isUnchanged = containers.length === record.runtime.containers.length
+  return isUnchanged ? record : { ...record, runtime: { ...record.runtime, containers } }
 }
 
 function takeUp(turn: Turn, record: PodRecord, pod: Pod | undefined): void {

@@ -108,6 +108,9 @@ export function onHookFinished(
     if (problem !== undefined && record.stopping[container.id]?.stage === 'hook') hookFailed(turn, record, container)
     return onPreStopFinished(turn, record, container)
   }
+  const { step } = record.worker
+  // A kubelet that has restarted no longer waits for this hook.
+  if (step?.is !== 'starting' || step.queue[0] !== container.name) return record
   if (problem !== undefined) return postStartFailed(turn, record, container, problem)
   return onPostStartFinished(turn, record)
 }
