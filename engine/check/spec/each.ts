@@ -40,7 +40,7 @@ function runAll(checks: TextFile, file: TextFile, { find = () => [], ...options 
     inputsFor({ ...check, manifests: [file.path] }, source)
   return readManifests(checks.text, checks.path)
     .manifests.filter(({ object }) => isCheck(object))
-    .map((manifest) => summaryOf(runCheck({ manifest, inputsOf, ...options })))
+    .map((manifest) => summaryOf(runCheck({ manifest, inputsOf, isVerdictsOnly: true, ...options })))
 }
 
 /** Exercises are graded again after every edit, and most of their files stay the same. */

@@ -31,6 +31,8 @@ export interface CheckOptions {
   readonly runs?: number
   /** The Check's own `lints` override these. */
   readonly lints?: Choice
+  /** Leaves out lints and counterexamples, for callers that need only the verdicts. */
+  readonly isVerdictsOnly?: boolean
   readonly onRun?: (done: number, runs: number) => void
 }
 
@@ -148,6 +150,7 @@ type Outcome = Omit<CheckResult, 'name' | 'place'>
 function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckOptions): Outcome {
   const { manifest, seed, runs = check.runs, lints = {}, environment = DEFAULT_ENVIRONMENT, onRun } = options
   const report = reporterFor(manifest)
+  const { isVerdictsOnly = false } = options
   const deployWith = deployer(check, inputs, options)
   const deployed = deployWith(seed)
   const initialState = (of: number) => (hasStarted(deployWith(of)) ? initialStateOf(deployWith(of)) : undefined)
@@ -155,10 +158,10 @@ function deployAndSearch(check: CheckFile, inputs: LoadedInputs, options: CheckO
   const { unreadySeed } = result
   const verdicts =
     unreadySeed === undefined
-      ? judgeSearch({ check, initial: initialStateOf(deployed), result, report })
+      ? judgeSearch({ check, initial: initialStateOf(deployed), result, report, isVerdictsOnly })
       : notStarted(check, deployWith(unreadySeed), unreadySeed === seed ? '' : ` with --seed ${unreadySeed}`, report)
   const warnings = deployed.findings.filter((finding) => !isError(finding) && !verdicts.findings.includes(finding))
-  const lintFindings = findLints(deployed, [lints, check.lints, environment.config.lints])
+  const lintFindings = isVerdictsOnly ? [] : findLints(deployed, [lints, check.lints, environment.config.lints])
   return {
     ...verdicts,
     runs: result.runs,

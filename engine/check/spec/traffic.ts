@@ -2,11 +2,12 @@
  * Connections from nodes or Pods to a destination, traced through the routes, proxy rules and NetworkPolicies of the cluster.
  * Each client tries every endpoint that its proxy could choose, so the result does not depend on chance.
  */
+import { keyOf } from '../../api/object.ts'
 import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
 import { findAddress, isAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
 import { cohortOf, type World } from '../../cluster/world.ts'
-import { collectionOf, getObject, listObjects } from '../../etcd/store.ts'
-import { podLink } from '../../machine/network/machine-network.ts'
+import { collectionOf, getObject, listObjects, type Store } from '../../etcd/store.ts'
+import { podAt, podLink } from '../../machine/network/machine-network.ts'
 import type { Machines } from '../../machine/network/machines.ts'
 import type { Place } from '../../machine/network/packet.ts'
 import { type Connection, connect } from '../../machine/network/trace.ts'
@@ -52,9 +53,13 @@ export function isExternalHost(world: World, host: string): boolean {
   return PUBLIC_DOMAIN.test(host) && !isNamespace
 }
 
-export function readyEndpoints(world: World, { service: { metadata }, hostname }: NamedService): readonly string[] {
-  return (listObjects(world.server.store, SLICES, metadata.namespace) as readonly EndpointSlice[])
-    .filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name)
+const slicesOf = (store: Store, { metadata }: Service): readonly EndpointSlice[] =>
+  (listObjects(store, SLICES, metadata.namespace) as readonly EndpointSlice[]).filter(
+    (slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name,
+  )
+
+export function readyEndpoints(world: World, { service, hostname }: NamedService): readonly string[] {
+  return slicesOf(world.server.store, service)
     .flatMap((slice) => slice.endpoints ?? [])
     .filter((endpoint) => endpoint.conditions?.ready !== false && (!hostname || endpoint.hostname === hostname))
     .flatMap(({ addresses }) => addresses)
@@ -176,6 +181,22 @@ function routingState(world: World, hasPodClients: boolean): readonly unknown[] 
   ]
 }
 
+/** The part of the routing state that connections from nodes to one cluster IP depend on. Undefined in other cases. */
+function serviceState(world: World, host: string): readonly unknown[] | undefined {
+  const service = serviceNamed(world, 'default', host)?.service
+  const hasPolicies = collectionOf(world.server.store, POLICIES).objects.size > 0
+  if (!service || service.spec.clusterIP === 'None' || hasPolicies) return undefined
+  const proxies = cohortOf(world, 'kube-proxies').seen
+  const slices = slicesOf(proxies, service)
+  const addresses = slices.flatMap(({ endpoints }) => endpoints ?? []).flatMap((endpoint) => endpoint.addresses)
+  const networks = sortedValues(world.machines).flatMap(({ network }) => {
+    const { pods: _pods, lastReserved: _lastReserved, nextIndex: _nextIndex, hostPorts, ...settings } = network
+    return [...Object.values(settings), ...hostPorts, ...addresses.map((address) => podAt(network, address))]
+  })
+  const seen = [getObject(proxies, 'services', keyOf(service)), collectionOf(proxies, 'nodes'), ...slices]
+  return [world.seed, world.faults, service, ...seen, ...networks]
+}
+
 export const isSameList = (one: readonly unknown[], other: readonly unknown[]): boolean =>
   one.length === other.length && one.every((item, index) => item === other[index])
 
@@ -185,12 +206,11 @@ interface Listener {
 }
 
 interface Measurement {
-  readonly routing: readonly unknown[]
   readonly listeners: readonly Listener[]
   readonly traffic: Traffic
 }
 
-function measure(world: World, clients: readonly Client[], port: number): Omit<Measurement, 'routing'> {
+function measure(world: World, clients: readonly Client[], port: number): Measurement {
   const machines = machinesOf(world)
   const listeners = new Map<string, Listener>()
   const listens: Machines['listens'] = (...question) => {
@@ -209,28 +229,37 @@ function haveSameListeners(before: World, world: World, listeners: readonly List
   return suspects.every(({ question, listens }) => machines!.listens(...question) === listens)
 }
 
-function isCurrent(measurement: Measurement, before: World, world: World, hasPodClients: boolean): boolean {
-  const inputs = ({ machines, faults, cohorts, server }: World) => [machines, faults, cohorts, server.store.collections]
-  if (isSameList(inputs(before), inputs(world))) return true
-  if (!isSameList(measurement.routing, routingState(world, hasPodClients))) return false
-  return haveSameListeners(before, world, measurement.listeners)
-}
+const isSameNetwork = (one: World, other: World): boolean =>
+  one.machines === other.machines &&
+  one.faults === other.faults &&
+  one.cohorts === other.cohorts &&
+  one.server.store.collections === other.server.store.collections
 
 /** Returns the same object for as long as nothing changes that could affect the connections. */
 export type Probe = (world: World) => Traffic
 
-/** The clients are the Pods that `isClient` accepts, or without it every node that is up. */
+/**
+ * The clients are the Pods that `isClient` accepts, or without it every node that is up. Tracing is the most expensive part of a run,
+ * so ever finer comparisons decide whether it is needed.
+ */
 export function createProbe(destination: string, isClient?: (pod: Pod) => boolean): Probe {
   const { host, port } = parseDestination(destination)
-  const hasPodClients = isClient !== undefined
   let measurement: Measurement | undefined
-  let previous: World
+  let previous: World | undefined
+  let routing: readonly unknown[] = []
+  let service: readonly unknown[] | undefined
+  const hasSameRoutes = (world: World): boolean => {
+    const [oldRouting, oldService] = [routing, service]
+    routing = routingState(world, isClient !== undefined)
+    if (isSameList(oldRouting, routing)) return true
+    service = isClient ? undefined : serviceState(world, host)
+    return oldService !== undefined && service !== undefined && isSameList(oldService, service)
+  }
   return (world) => {
-    if (!measurement || (world !== previous && !isCurrent(measurement, previous, world, hasPodClients))) {
-      const clients = isClient ? podClients(world, isClient, host) : nodeClients(world, host)
-      measurement = { ...measure(world, clients, port), routing: routingState(world, hasPodClients) }
-    }
+    if (previous && isSameNetwork(previous, world)) return measurement!.traffic
+    if (!(hasSameRoutes(world) && haveSameListeners(previous!, world, measurement!.listeners)))
+      measurement = measure(world, isClient ? podClients(world, isClient, host) : nodeClients(world, host), port)
     previous = world
-    return measurement.traffic
+    return measurement!.traffic
   }
 }

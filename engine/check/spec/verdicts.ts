@@ -19,6 +19,8 @@ export interface Judging {
   readonly initial: InitialState
   readonly result: SearchResult
   readonly report: Reporter
+  /** A violation gets no counterexample and no finding. */
+  readonly isVerdictsOnly: boolean
 }
 
 export function verdictOf({ name, says, because }: Expectation, verdict: Verdict, reason?: string): ExpectationResult {
@@ -67,6 +69,8 @@ function judgeFailedStep(judging: Judging, failure: FailedRun, error: Problem): 
 }
 
 function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
+  const expectations = verdictsAfterFailure(judging, failure, 'the search stopped at another violation')
+  if (judging.isVerdictsOnly) return { expectations, findings: [] }
   const ineffective = failure.run.problems.find(({ kind }) => kind === 'unfinished' || kind === 'no match')
   const reproduced = reproduce(failure)
   const { counterexample, shared, violation } = reproduced
@@ -83,11 +87,7 @@ function judgeViolation(judging: Judging, failure: FailedRun): Verdicts {
   ]
   const message = `${titleOf(expectation)} is broken: ${expectation.says}`
   return {
-    expectations: verdictsAfterFailure(
-      judging,
-      { ...failure, run: { ...failure.run, violation } },
-      'the search stopped at another violation',
-    ),
+    expectations,
     findings: [judging.report('check/broken', { message, details, path: expectation.path, ...(fix && { fix }) })],
     counterexample,
     shared,
