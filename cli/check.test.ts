@@ -135,6 +135,15 @@ test('the files of cluster.existing are not checked as an application', async ()
   expect(report).toMatchObject({ exit: 0, objects: [{ object: 'Deployment default/web' }] })
 })
 
+test.each([
+  ['skaffold.yaml', 'apiVersion: skaffold/v4beta6\nkind: Config\nbuild: {artifacts: [{image: frontend}]}\n'],
+  ['Tiltfile', "docker_build('frontend', '.')\n"],
+])('a bare image name is no error if %s builds it', async (name, text) => {
+  expect(await jsonOf({ 'k8s/web.yaml': deployment({ image: 'frontend' }) })).toMatchObject({ exit: 1 })
+  expect(await jsonOf({ [name]: text })).toMatchObject({ exit: 0, assumptions: [{ subject: 'frontend' }] })
+  expect(await jsonOf({}, '--static')).toMatchObject({ exit: 0 })
+})
+
 test('--static validates the manifests beside a Check and does not run it', async () => {
   const report = await jsonOf({ 'a.yaml': checkOf('always: ready') + deployment({ replicas: -1 }) }, '--static')
   expect(report).toMatchObject({ exit: 1, checks: [] })

@@ -1,5 +1,4 @@
 /** Reads the input of `kubefold check`, checks its applications, and runs its Checks. */
-import { relative, sep } from 'node:path'
 import { assumptionError, checkApplications } from '../../engine/check/applications.ts'
 import type { Environment } from '../../engine/check/cluster/environment.ts'
 import type { Config } from '../../engine/check/config/config.ts'
@@ -9,6 +8,7 @@ import { readManifests } from '../../engine/check/manifests/manifest.ts'
 import type { ApplicationResult, Report } from '../../engine/check/report.ts'
 import type { ScenarioName } from '../../engine/check/scenarios/result.ts'
 import type { Application } from '../../engine/check/sources/application.ts'
+import { builtImages } from '../../engine/check/sources/built-images.ts'
 import { loadManifests, loadSources, type SourceOptions, type Sources } from '../../engine/check/sources/discover.ts'
 import { isCheck } from '../../engine/check/spec/check-file.ts'
 import type { CheckResult } from '../../engine/check/spec/result.ts'
@@ -42,15 +42,6 @@ function requireInput({ applications, checkFiles, findings, skipped }: Sources, 
   throw new UsageProblem(`nothing to check: found no Kubernetes objects in ${where}${reasons.join('')}${more}`)
 }
 
-/** The objects of `cluster.existing` are not an application, unless the user asks for their path. */
-function withoutExisting(config: Config, paths: readonly string[]): Config {
-  const isAskedFor = (existing: string): boolean => paths.some((path) => !relative(existing, path).startsWith('..'))
-  const patterns = (config.existing ?? [])
-    .filter((path) => !isAskedFor(path))
-    .map((path) => `/${relative(config.directory, path).split(sep).join('/')}`)
-  return { ...config, exclude: [...config.exclude, ...patterns] }
-}
-
 /** Without a simulation, the manifests beside a Check are validated like any others. */
 function besideCheck({ path, text }: Sources['checkFiles'][number]): Application {
   const { manifests } = readManifests(text, path)
@@ -74,11 +65,13 @@ export async function runCheckCommand(options: RunOptions): Promise<Report> {
   const { config, seed, timeout, nodeCount, isStatic } = options
   const progress = startProgress()
   const onProgress = (text: string): void => progress.note(() => text)
-  const sources = loadSources(diskFiles, { ...options, config: withoutExisting(config, options.paths) })
+  const sources = loadSources(diskFiles, options)
   requireInput(sources, options.paths)
   const existing = loadManifests(diskFiles, config.existing ?? [], { config })
   const environment: Environment = { config, existing: existing.manifests, ...(nodeCount && { nodeCount }) }
-  const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])]
+  const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
+    (one) => ({ ...one, builtImages: builtImages(diskFiles, one.path) }),
+  )
   const results = checkApplications(applications, {
     ...{ environment, seed, timeout, isStatic, onProgress },
     lints: [options.lints, config.lints],

@@ -1,5 +1,6 @@
 /** Checks one application: validates it, simulates it, lints it and runs the scenarios. */
 import type { Millis } from '../std/time.ts'
+import { builtImageFallbacks } from './cluster/built-images.ts'
 import { type Deployed, deploy } from './cluster/deploy.ts'
 import type { Environment } from './cluster/environment.ts'
 import { install } from './cluster/install.ts'
@@ -8,7 +9,7 @@ import { NO_NODES, startCluster } from './cluster/start.ts'
 import { unpullableImages } from './cluster/unpullable-images.ts'
 import { findLints } from './lints/find.ts'
 import type { Choice } from './lints/lints.ts'
-import type { Finding } from './manifests/finding.ts'
+import { type Finding, placeText } from './manifests/finding.ts'
 import { findingAt, kindOf, titleOf } from './manifests/identity.ts'
 import { type Inventory, inventoryOf } from './manifests/inventory.ts'
 import type { Manifest } from './manifests/manifest.ts'
@@ -56,7 +57,8 @@ function validate(manifests: readonly Manifest[], options: ApplicationOptions & 
     planning,
     options.environment.existing,
   )
-  const images = { unknownImages: 'stand-in', rules: options.environment.config.images } as const
+  const built = builtImageFallbacks(planning.input, options).map(({ rule }) => rule)
+  const images = { unknownImages: 'stand-in', rules: [...options.environment.config.images, ...built] } as const
   const scene = { ...lintContext(manifests, options), world: history.world, applied, findings, images, isStatic: true }
   const lints = findLints(scene, options.lints ?? [])
   return {
@@ -112,22 +114,29 @@ function tooLarge(manifests: readonly Manifest[]): Finding | undefined {
   })
 }
 
+/** A lint about a field that already has an error adds nothing. */
+function withoutRepeatedLints(findings: readonly Finding[]): readonly Finding[] {
+  const fieldOf = ({ object, place }: Finding): string => `${object} ${placeText(place)}`
+  const failed = new Set(findings.filter(({ severity }) => severity === 'error').map(fieldOf))
+  return failed.size === 0 ? findings : findings.filter((one) => !one.lint || !failed.has(fieldOf(one)))
+}
+
 const NOTHING: Outcome = { nodes: 0, readyAfter: undefined, objects: [], findings: [], assumptions: [], scenarios: [] }
 
 export function checkApplication(application: Application, options: ApplicationOptions): ApplicationResult {
-  const { name, type, path, manifests } = application
+  const { name, type, path, manifests, builtImages } = application
   const isIncomplete = application.findings.some(
     ({ severity, isInconclusive }) => severity === 'error' || isInconclusive,
   )
   const limit = options.isStatic ? undefined : tooLarge(manifests)
   const check = options.isStatic || limit ? validate : simulate
-  const outcome = manifests.length === 0 ? NOTHING : check(manifests, { ...options, isIncomplete })
+  const outcome = manifests.length === 0 ? NOTHING : check(manifests, { ...options, isIncomplete, builtImages })
   return {
     ...outcome,
     name,
     type,
     path,
-    findings: [...application.findings, ...(limit ? [limit] : []), ...outcome.findings],
+    findings: [...application.findings, ...(limit ? [limit] : []), ...withoutRepeatedLints(outcome.findings)],
     assumptions: [...application.assumptions, ...outcome.assumptions],
   }
 }

@@ -12,6 +12,7 @@ import { kindOf, titleOf } from '../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { claimsOf } from '../manifests/references.ts'
+import { builtImageFallbacks } from './built-images.ts'
 import { diagnose } from './diagnosis.ts'
 import { type Fallback, fallbacksFor } from './image-fallback.ts'
 import { inferNodePools } from './infer-nodes.ts'
@@ -119,7 +120,7 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
   const planning = planCluster(manifests, options, base.history.world, base.isPreset)
   const workloads = new Map(planning.input.workloads.map((workload) => [titleOf(workload.manifest), workload]))
   const cronJobs = planning.input.workloads.filter(({ manifest }) => kindOf(manifest) === 'CronJob')
-  const fallbacks: Fallback[] = []
+  const fallbacks: Fallback[] = [...builtImageFallbacks(planning.input, options)]
   for (let retries = 0; ; retries++) {
     const rules = [...environment.config.images, ...fallbacks.map(({ rule }) => rule)]
     const images: ImageSettings = { unknownImages: 'stand-in', rules }

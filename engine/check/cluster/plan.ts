@@ -5,6 +5,7 @@ import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import type { BuiltImage } from '../sources/built-images.ts'
 import { planBundledCrds } from './bundled-crds.ts'
 import type { Environment } from './environment.ts'
 import { planExternalComponents } from './external-components.ts'
@@ -17,6 +18,7 @@ export interface PlanOptions extends MissingObjectOptions {
   readonly environment: Environment
   /** Manifests that are applied later: the cluster is prepared for them too. */
   readonly later?: readonly Manifest[]
+  readonly builtImages?: readonly BuiltImage[] | undefined
 }
 
 function has({ server }: World, kind: string, namespace: string, name: string): boolean {

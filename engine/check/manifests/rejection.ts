@@ -62,6 +62,6 @@ export function rejectionFindings(
 export function warningFinding(manifest: Manifest, header: string): Finding {
   const quoted = /^299 \S+ (".*")$/s.exec(header)?.[1]
   const message = quoted ? (JSON.parse(quoted) as string) : header
-  const field = /^([\w.[\]]+): /.exec(message)?.[1] ?? /field "([^"]+)"/.exec(message)?.[1] ?? ''
+  const field = /^(\S+): /.exec(message)?.[1] ?? /field "([^"]+)"/.exec(message)?.[1] ?? ''
   return findingAt(manifest, fieldPath(field), 'warning', { rule: 'api-warning', message })
 }

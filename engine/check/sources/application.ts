@@ -2,6 +2,7 @@
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
+import type { BuiltImage } from './built-images.ts'
 
 export type SourceType = 'manifests' | 'kustomize' | 'helm'
 
@@ -15,6 +16,7 @@ export interface Application {
   /** Problems with reading, building or rendering it. */
   readonly findings: readonly Finding[]
   readonly assumptions: readonly Assumption[]
+  readonly builtImages?: readonly BuiltImage[]
 }
 
 /** A file or document that was not checked. */

@@ -1,0 +1,24 @@
+/** Lets an image that the repository builds itself run as a stand-in, although no registry has its name. */
+import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import { classifyImage } from '../images/classify.ts'
+import { containersOf, type Inventory } from '../manifests/inventory.ts'
+import type { Fallback } from './image-fallback.ts'
+import type { PlanOptions } from './plan.ts'
+
+export function builtImageFallbacks(
+  { workloads }: Inventory,
+  { builtImages: built = [], environment }: PlanOptions,
+): readonly Fallback[] {
+  const images: ImageSettings = { unknownImages: 'stand-in', rules: environment.config.images }
+  const fallbacks = (built.length > 0 ? workloads : []).flatMap((workload) =>
+    containersOf(workload).flatMap(({ container: { image = '' }, path }): readonly Fallback[] => {
+      const tool = built.find(({ name }) => image === name || image.startsWith(`${name}:`))?.tool
+      const hasRule = (): boolean => classifyImage(image, images).is === 'described'
+      if (!tool || hasRule()) return []
+      const place = workload.manifest.placeOf([...path, 'image'].map(String))
+      const message = `is built by ${tool}, and runs as a stand-in`
+      return [{ rule: { match: image }, assumption: { topic: 'images', subject: image, message, place } }]
+    }),
+  )
+  return [...new Map(fallbacks.map((fallback) => [fallback.rule.match, fallback])).values()]
+}
