@@ -108,7 +108,8 @@ export const beginningOf = (history: History): Millis => firstSorted(history.kep
 
 /** What a link carries: how to build the same world again. */
 export interface Shared {
-  readonly version: 1
+  /** Version 2 added the facts `machine/added` and `images/configured`. A version 1 record is valid as it is. */
+  readonly version: 2
   readonly preset: string
   readonly seed: number
   readonly until: Millis
@@ -116,7 +117,7 @@ export interface Shared {
 }
 
 export const sharedFrom = ({ preset, seed, world, deeds }: History): Shared => ({
-  version: 1,
+  version: 2,
   preset,
   seed,
   until: world.now,
@@ -144,11 +145,11 @@ export function readShared(text: string): Shared | Unreadable {
   } catch {
     return 'cut'
   }
-  if (value.version !== 1) return 'other-version'
+  if (![1, 2].includes(value.version as number)) return 'other-version'
   const { preset, seed, until, deeds } = value
   const isWhole = typeof preset === 'string' && typeof seed === 'number' && isInstant(until)
   if (!isWhole || !Array.isArray(deeds) || !deeds.every(isDeed)) return 'edited'
-  return { version: 1, preset, seed, until, deeds }
+  return { version: 2, preset, seed, until, deeds }
 }
 
 /** Builds a shared world again by replaying it from its beginning. */

@@ -1,16 +1,22 @@
 /**
- * A world written down, and read back. Stores share most of what they hold with each other, so whatever occurs more than once
- * is written once and referred to by number; the text is plain JSON.
- *
- * Left out: reading worlds of another version. The envelope names its version and a text of another one is refused.
+ * Saves a world as JSON and loads it again. Versions of the store share most of their structure, so every object that occurs more
+ * than once is written once and referred to by number. The envelope names the format, and older formats are migrated on loading.
  */
 import { remembered } from '../std/remembered.ts'
 import type { World } from './world.ts'
 
-const FORMAT = 'kubefold world 1'
+const FORMAT = 'kubefold world 2'
+
+/** For each format that can be loaded, the migration of its worlds to the current one. */
+const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
+  // Format 2 added optional fields to machines and processes: image settings, stand-in nodes and extended resources. Their
+  // absence means what it meant in format 1.
+  ['kubefold world 1', (world: World): World => world],
+  [FORMAT, (world: World): World => world],
+])
 
 interface Saved {
-  readonly format: typeof FORMAT
+  readonly format: string
   readonly checksum: number
   /** Every object and array, its parts by number when they are objects themselves: `[3]` is number 3. */
   readonly nodes: readonly unknown[]
@@ -95,8 +101,9 @@ function parsed(text: string): Partial<Saved> {
 export function loadWorld(text: string): World | string {
   const { format, nodes, checksum } = parsed(text)
   if (typeof format !== 'string' || !Array.isArray(nodes)) return 'This is not a saved world, or it was cut short.'
-  if (format !== FORMAT) return `This world was saved as "${format}"; this version reads "${FORMAT}".`
+  const migrate = MIGRATIONS.get(format)
+  if (!migrate) return `This world was saved as "${format}"; this version reads "${FORMAT}".`
   if (checksumOf(JSON.stringify(nodes)) !== checksum)
     return 'This saved world was changed after it was saved. Export it again from where it came.'
-  return restore(nodes) as World
+  return migrate(restore(nodes) as World)
 }

@@ -92,8 +92,8 @@ describe('a text that is no saved world is refused with a sentence', () => {
   })
 
   test('one of another version, by both names', () => {
-    expect(loadWorld(text.replace('kubefold world 1', 'kubefold world 2'))).toBe(
-      'This world was saved as "kubefold world 2"; this version reads "kubefold world 1".',
+    expect(loadWorld(text.replace('kubefold world 2', 'kubefold world 3'))).toBe(
+      'This world was saved as "kubefold world 3"; this version reads "kubefold world 2".',
     )
   })
 

@@ -1,0 +1,33 @@
+/** Data in every released format keeps opening. The fixtures of version 1 were saved by commit 88b3592c. */
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import type { Deployment, Pod } from '../../engine/api/types.generated.ts'
+import { openShared, readShared, type Shared } from '../../engine/cluster/history.ts'
+import { presetWorld } from '../../engine/cluster/presets/named.ts'
+import { terminalOf } from '../../engine/cluster/world.ts'
+import { clusterFrom, loadWorld, minutes, type World } from '../../engine/index.ts'
+import { sortedValues } from '../../engine/std/sorted.ts'
+import { linkedIn } from '../../lessons/site/page/link.ts'
+
+const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url))
+
+const entriesOf = (name: string) => Object.entries(JSON.parse(fixture(name).toString()))
+
+test.each(entriesOf('world-1-pods.json'))('a %s world of format 1 opens and runs on', (preset, pods) => {
+  const cluster = clusterFrom(loadWorld(gunzipSync(fixture(`world-1-${preset}.json.gz`)).toString()) as World)
+  const summary = ({ metadata, spec, status }: Pod) =>
+    `${metadata.name} ${spec.nodeName} ${status?.phase} ${status?.podIP}`
+  expect(cluster.list<Pod>('pods', 'default').map(summary)).toEqual(pods)
+  expect(cluster.run('kubectl logs job/once').out).toBe('hi\n')
+  cluster.run('kubectl scale deployment shop --replicas=5')
+  cluster.advance(minutes(2))
+  expect(cluster.get<Deployment>('deployments.apps', 'default/shop')?.status?.readyReplicas).toBe(5)
+})
+
+test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', async (_preset, link) => {
+  const shared = readShared((await linkedIn(String(link)))!) as Shared
+  const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!)
+  const printed = sortedValues(terminalOf(world, 'main').printed).map(({ text }) => text)
+  expect(printed.join('')).toMatch(/pod "shop-\S+" deleted/)
+})
