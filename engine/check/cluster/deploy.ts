@@ -113,7 +113,7 @@ const unjudgedAssumptions = ({ unjudged }: Simulated): readonly Assumption[] =>
   }))
 
 /** Each retry can uncover one more layer: an init container, then the container behind it. */
-const MAX_RETRIES = 3
+const MAX_RETRIES = 8
 
 function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOptions): Deployed {
   const { environment, timeout = DEFAULT_TIMEOUT, onProgress, preset } = options

@@ -6,7 +6,7 @@ import type { Failure } from './failure-evidence.ts'
 type Doubt = (failure: Failure) => string | undefined
 
 const unmodelledFeature: Doubt = ({ output }) => {
-  const line = /^.*kubefold(?: does not| only| knows| has no| cannot|:).*$/m.exec(output)?.[0]
+  const line = /kubefold(?: does not| only| knows| has no| cannot|:).*$/m.exec(output)?.[0]
   return line && `it uses something that is not modelled (${line.trim().slice(0, 160)})`
 }
 

@@ -32,6 +32,9 @@ function isFailing(pod: Pod, container: Container, status: ContainerStatus | und
   return !status.ready || status.restartCount > 0
 }
 
+/** Images whose entrypoint is a client, so that `args` alone do not name it. */
+const toolOf = (repository: string): readonly string[] => /\/(kubectl|curl)$/.exec(repository)?.slice(1) ?? []
+
 function failureOf(world: World, pod: Pod, container: Container): Failure | undefined {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
   const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name)
@@ -53,7 +56,7 @@ function failureOf(world: World, pod: Pod, container: Container): Failure | unde
     container,
     repository: image.repository,
     server: server === 'busybox-httpd' ? '' : server,
-    script: [...command, ...args].join(' '),
+    script: [...(command.length === 0 ? toolOf(image.repository) : []), ...command, ...args].join(' '),
     checks: handlers.flatMap((handler) => handler?.exec?.command?.join(' ') ?? []).join('\n'),
     output: [...logs.map(({ output }) => textOf(output)), ...runs.map(({ message }) => message)].join('\n'),
   }

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { Pod } from '../../api/types.generated.ts'
+import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
 import { type Cluster, cluster } from '../../index.ts'
 import type { ImageRule } from '../../machine/runtime/image-settings.ts'
 
 const IMAGE = 'registry.acme.example/web:1'
 
 function configured(...rules: readonly ImageRule[]): Cluster {
-  const made = cluster({ nodes: 1 })
+  const made = cluster({ nodes: 1, files: ADD_ONS })
   made.act({ type: 'images/configured', settings: { unknownImages: 'stand-in', rules } })
   return made
 }
@@ -146,6 +147,16 @@ describe('an image rule', () => {
     start(target, { resources: { limits: { memory: '256Mi' } } })
     target.advance(30_000)
     expect(statusOf(target).lastState?.terminated?.reason).toBe('OOMKilled')
+  })
+
+  test('sets the use that metrics show', () => {
+    const target = configured({ match, memoryBytes: 300 * 2 ** 20, milliCpu: { idle: 50 } })
+    target.run('kubectl apply -f add-ons/metrics-server.yaml')
+    const patch = [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--kubelet-insecure-tls' }]
+    target.run(`kubectl -n kube-system patch deployment metrics-server --type=json -p '${JSON.stringify(patch)}'`)
+    start(target, {})
+    target.advance(120_000)
+    expect(target.run('kubectl top pod web').out).toMatch(/web +50m +300Mi/)
   })
 
   test('stretches start-up under a low CPU limit', () => {

@@ -43,6 +43,7 @@ test.each([
 
 test.each([
   [shell('wget -q https://config.acme.example/app'), 'outside the manifests'],
+  [{ image: 'bitnami/kubectl', args: ['get', 'certificates'] }, 'kubectl'],
   [shell('adduser -D app'), '"adduser" is not modelled'],
   [{ image: 'redis:7', readinessProbe: { exec: { command: ['/health/ping.sh'] } } }, 'exec probe'],
 ])('%j fails only in the model', (container, reason) => {
