@@ -9,7 +9,7 @@ tasks:
     weight: 3
     check:
       all:
-        - { typed: kubefold check scene/kite.yaml, shows: all of it ready, says: broken }
+        - { typed: kubefold check scene/kite.yaml, shows: all ready, says: broken }
         - { typed: kubefold check scene/kite.yaml, shows: "warning:", not: true, says: findings }
   stall:
     mode: eventually
