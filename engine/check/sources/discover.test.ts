@@ -170,6 +170,11 @@ describe('files', () => {
     expect(layoutOf(load({}, { paths: ['-'], stdin: bytes }))).toEqual({ '<stdin>': ['ConfigMap/é'] })
   })
 
+  test('lines may end in a carriage return alone', () => {
+    const text = `${configMap('a')}---\n${configMap('b')}`.replaceAll('\n', '\r')
+    expect(layoutOf(load({ 'a.yaml': text }))).toEqual({ '.': ['ConfigMap/a', 'ConfigMap/b'] })
+  })
+
   test('.gitignore files apply from the root of the repository down', () => {
     const files = {
       '.git/HEAD': '',

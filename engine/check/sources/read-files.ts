@@ -20,7 +20,8 @@ export function readFile({ files, options, source }: Context, path: string, isNa
   const content = path === STDIN_NAME ? (options.stdin ?? '') : files.read(path)
   const text = typeof content === 'string' ? content : decodeText(content)
   if (text === undefined) return unusable('not a text file')
-  const file = classifyFile(path, text, isNamed)
+  // Documents are split at line feeds, so a file with only carriage returns would lose all but its first.
+  const file = classifyFile(path, text.includes('\n') ? text : text.replaceAll('\r', '\n'), isNamed)
   return source && isNamed ? withoutChecks(file) : file
 }
 
