@@ -121,13 +121,14 @@ test('a part that code asks for is brought under that name', () => {
   expect(asked.filter(([part]) => !index.includes(part))).toEqual([])
 })
 
-const BANNED: readonly (readonly [RegExp, string])[] = [
+const BANNED: readonly (readonly [pattern: RegExp, instead: string, exemptFile?: string])[] = [
   [/\bDate\b(?!\w)(?=\s*[.(]|\))/, 'Date: use `now` and engine/std/time.ts'],
   [/\bMath\.random\b/, 'Math.random: use a draw with a purpose'],
   [/\basync\b|\bawait\b|\bnew Promise\b/, 'async: put a fact on the agenda'],
   [/^\s*(export\s+)?(abstract\s+)?class\s/m, 'class: use plain data and functions'],
   [/\bexport default\b/, 'default export: use a named export'],
-  [/\blocaleCompare\b|\btoLocale\w+|\bIntl\b/, 'locale: compare code units'],
+  [/\blocaleCompare\b|\btoLocale\w+/, 'locale: compare code units'],
+  [/\bIntl\b/, 'locale: use engine/std/time-zone.ts for time zones', 'engine/std/time-zone.ts'],
   [/\bsetTimeout\b|\bsetInterval\b|\bconsole\.|\bprocess\./, 'outside world: the engine has none'],
   [/@ts-ignore|@ts-nocheck|biome-ignore-all/, 'silenced checker: say what is meant instead'],
 ]
@@ -141,8 +142,8 @@ const withoutComments = (source: string): string =>
 test('the engine has no clock, die, promise, class or locale', () => {
   const found: string[] = []
   for (const [path, source] of sources)
-    for (const [pattern, instead] of BANNED)
-      if (pattern.test(withoutComments(source))) found.push(`${path}: ${instead}`)
+    for (const [pattern, instead, exemptFile] of BANNED)
+      if (path !== exemptFile && pattern.test(withoutComments(source))) found.push(`${path}: ${instead}`)
   expect(sources.size).toBeGreaterThan(10)
   expect(found).toEqual([])
 })

@@ -18,7 +18,7 @@ const DAY: Millis = 86_400_000
 const pad = (value: number, width: number): string => String(value).padStart(width, '0')
 
 /** Year, month and day of a count of days since 1970-01-01 (Hinnant's civil-from-days). */
-function civil(days: number): readonly [year: number, month: number, day: number] {
+export function civil(days: number): readonly [year: number, month: number, day: number] {
   const shifted = days + 719_468
   const era = Math.floor(shifted / 146_097)
   const dayOfEra = shifted - era * 146_097

@@ -1,40 +1,113 @@
 /**
- * When a schedule is due next, in the time zone that it is about.
+ * Finds the next time at which a schedule is due. The search steps through real time and compares local clock readings, so a time that
+ * daylight saving skips is not run, and a time that it repeats is run twice.
  *
- * Upstream: github.com/robfig/cron/v3 (SpecSchedule.Next)
+ * Upstream: github.com/robfig/cron/v3 (SpecSchedule.Next, ConstantDelaySchedule.Next)
  */
-import { Cron } from 'croner'
-import { parseDuration } from '../../../std/duration.ts'
-import { EPOCH, type Millis, seconds, unixTimestamp } from '../../../std/time.ts'
+import { civil, EPOCH, hours, type Millis, minutes, seconds } from '../../../std/time.ts'
+import { fromLocalTime, loadTimeZone, type TimeZone } from '../../../std/time-zone.ts'
+import { type Calendar, parseSchedule } from './schedule.ts'
 
-const WORDS: Readonly<Record<string, string>> = {
-  '@yearly': '0 0 1 1 *',
-  '@annually': '0 0 1 1 *',
-  '@monthly': '0 0 1 * *',
-  '@weekly': '0 0 * * 0',
-  '@daily': '0 0 * * *',
-  '@midnight': '0 0 * * *',
-  '@hourly': '0 * * * *',
+const DAY = hours(24)
+const SEARCH_YEARS = 5
+
+interface LocalTime extends Readonly<Record<keyof Calendar | 'year', number>> {
+  readonly unix: Millis
+  /** The clock reading, in milliseconds since 1970. */
+  readonly local: Millis
 }
 
-const EVERY = '@every '
+const roundDown = (time: Millis, unit: Millis): Millis => Math.floor(time / unit) * unit
 
-/** Whether there is a time zone of this name. */
-export function isTimeZone(name: string): boolean {
-  try {
-    return new Cron('* * * * *', { timezone: name }).nextRun(unixTimestamp(EPOCH)) !== null
-  } catch {
-    return false
-  }
+function localTime(zone: TimeZone, unix: Millis): LocalTime {
+  const local = unix + zone(unix)
+  const days = Math.floor(local / DAY)
+  const [year, month, day] = civil(days)
+  const [hour, minute] = [Math.floor(local / hours(1)) % 24, Math.floor(local / minutes(1)) % 60]
+  return { unix, local, year, month, day, weekday: (days + 4) % 7, hour, minute }
 }
 
-/** The first time after `after` at which the schedule is due; undefined when there is none. The schedule must be one that can be read. */
-export function nextTime(schedule: string, timeZone: string | undefined, after: Millis): Millis | undefined {
-  if (schedule.startsWith(EVERY)) {
-    const pause = Math.max(seconds(1), Number(parseDuration(schedule.slice(EVERY.length))))
-    return Math.floor((after + pause) / 1000) * 1000
+/** If both day fields are restricted, a match in either is enough. */
+function matchesDay({ day, weekday }: Calendar, time: LocalTime): boolean {
+  const [isDay, isWeekday] = [day.values.has(time.day), weekday.values.has(time.weekday)]
+  return day.isWildcard || weekday.isWildcard ? isDay && isWeekday : isDay || isWeekday
+}
+
+const startOfMonth = (local: Millis): Millis => roundDown(local, DAY) - (civil(Math.floor(local / DAY))[2] - 1) * DAY
+
+/** Adds a day and corrects the hour, which is not 0 where daylight saving skips midnight. */
+function nextDay(zone: TimeZone, { local }: LocalTime): Millis {
+  const unix = fromLocalTime(zone, local + DAY)
+  const { hour } = localTime(zone, unix)
+  return unix + hours(hour > 12 ? 24 - hour : -hour)
+}
+
+function nextMonth(zone: TimeZone, { local }: LocalTime): Millis {
+  const start = startOfMonth(local)
+  return fromLocalTime(zone, local - start + startOfMonth(start + 31 * DAY))
+}
+
+/** How the search moves in one unit of time. */
+interface Unit {
+  readonly matches: (calendar: Calendar, time: LocalTime) => boolean
+  readonly start: (zone: TimeZone, time: LocalTime) => Millis
+  readonly next: (zone: TimeZone, time: LocalTime) => Millis
+  /** Whether the next larger unit has just changed. */
+  readonly hasWrapped: (time: LocalTime) => boolean
+}
+
+const UNITS: readonly Unit[] = [
+  {
+    matches: (calendar, { month }) => calendar.month.values.has(month),
+    start: (zone, { local }) => fromLocalTime(zone, startOfMonth(local)),
+    next: nextMonth,
+    hasWrapped: ({ month }) => month === 1,
+  },
+  {
+    matches: matchesDay,
+    start: (zone, { local }) => fromLocalTime(zone, roundDown(local, DAY)),
+    next: nextDay,
+    hasWrapped: ({ day }) => day === 1,
+  },
+  {
+    matches: (calendar, { hour }) => calendar.hour.values.has(hour),
+    start: (zone, { local }) => fromLocalTime(zone, roundDown(local, hours(1))),
+    next: (_zone, { unix }) => unix + hours(1),
+    hasWrapped: ({ hour }) => hour === 0,
+  },
+  {
+    matches: (calendar, { minute, unix }) => calendar.minute.values.has(minute) && unix % minutes(1) === 0,
+    start: (_zone, { unix }) => roundDown(unix, minutes(1)),
+    next: (_zone, { unix }) => unix + minutes(1),
+    hasWrapped: ({ minute }) => minute === 0,
+  },
+]
+
+/** Advances each unit until it matches, largest first, and starts over when one wraps around. */
+function nextMatch(calendar: Calendar, zone: TimeZone, after: Millis): Millis | undefined {
+  if (calendar.minute.values.size === 0 || calendar.hour.values.size === 0) return undefined
+  let time = localTime(zone, roundDown(after, seconds(1)) + seconds(1))
+  const lastYear = time.year + SEARCH_YEARS
+  let hasMoved = false
+  for (let index = 0; time.year <= lastYear; ) {
+    const unit = UNITS[index]
+    if (!unit) return time.unix
+    if (unit.matches(calendar, time)) index++
+    else {
+      time = localTime(zone, unit.next(zone, hasMoved ? time : localTime(zone, unit.start(zone, time))))
+      hasMoved = true
+      if (unit.hasWrapped(time)) index = 0
+    }
   }
-  const pattern = (WORDS[schedule] ?? schedule).replaceAll('?', '*')
-  const next = new Cron(pattern, { timezone: timeZone ?? 'UTC' }).nextRun(unixTimestamp(EPOCH + after))
-  return next ? next.getTime() - EPOCH : undefined
+  return undefined
+}
+
+/** The first time after `after` at which the schedule is due. Undefined if there is none, or if the schedule or zone is invalid. */
+export function nextTime(text: string, timeZone: string | undefined, after: Millis): Millis | undefined {
+  const schedule = parseSchedule(text)
+  const zone = loadTimeZone(timeZone ?? 'UTC')
+  if (typeof schedule === 'string' || !zone) return undefined
+  if ('every' in schedule) return roundDown(after, seconds(1)) + schedule.every
+  const next = nextMatch(schedule, zone, EPOCH + after)
+  return next === undefined ? undefined : next - EPOCH
 }

@@ -1,92 +1,133 @@
 /**
- * Reads a schedule such as `0,30 8-18/2 * * mon-fri` far enough to say what is wrong with it.
+ * Parses a cron schedule such as `0,30 8-18/2 * * mon-fri`. Validation and the controller both use this parser.
  *
  * Upstream: github.com/robfig/cron/v3 (ParseStandard)
+ * Left out: a `TZ=` or `CRON_TZ=` prefix is skipped, because validation rejects it.
  */
 import { parseDuration } from '../../../std/duration.ts'
+import { goQuote } from '../../../std/go-text.ts'
+import { rememberedByText } from '../../../std/remembered.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
+
+export interface Field {
+  readonly values: ReadonlySet<number>
+  /** Whether the field has a `*` or `?` without a step. This decides how the two day fields combine. */
+  readonly isWildcard: boolean
+}
+
+export type Calendar = Readonly<Record<'minute' | 'hour' | 'day' | 'month' | 'weekday', Field>>
+
+export type Schedule = Calendar | { readonly every: Millis }
 
 interface Bounds {
-  readonly least: number
-  readonly most: number
+  readonly min: number
+  readonly max: number
   readonly names?: readonly string[]
 }
 
 const FIELDS: readonly Bounds[] = [
-  { least: 0, most: 59 },
-  { least: 0, most: 23 },
-  { least: 1, most: 31 },
-  { least: 1, most: 12, names: 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ') },
-  { least: 0, most: 6, names: 'sun mon tue wed thu fri sat'.split(' ') },
+  { min: 0, max: 59 },
+  { min: 0, max: 23 },
+  { min: 1, max: 31 },
+  { min: 1, max: 12, names: 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ') },
+  { min: 0, max: 6, names: 'sun mon tue wed thu fri sat'.split(' ') },
 ]
 
-/** A number, or why there is none. */
-type Read = number | string
+/** A result, or an error message. */
+type Parsed<Result> = Result | string
 
-function numberIn(text: string): Read {
-  if (!/^[+-]?\d+$/.test(text))
-    return `failed to parse int from ${text}: strconv.Atoi: parsing "${text}": invalid syntax`
+function parseNumber(text: string): Parsed<number> {
+  const prefix = `failed to parse int from ${text}: strconv.Atoi: parsing ${goQuote(text)}`
+  if (!/^[+-]?\d+$/.test(text)) return `${prefix}: invalid syntax`
+  if (BigInt.asIntN(64, BigInt(text)) !== BigInt(text)) return `${prefix}: value out of range`
   const number = Number(text)
   return number < 0 ? `negative number (${number}) not allowed: ${text}` : number
 }
 
-function numberOrName(text: string, { least, names = [] }: Bounds): Read {
-  const place = names.indexOf(text.toLowerCase())
-  return place < 0 ? numberIn(text) : place + least
+function parseValue(text: string, { min, names = [] }: Bounds): Parsed<number> {
+  const index = names.indexOf(text.toLowerCase())
+  return index < 0 ? parseNumber(text) : index + min
 }
 
-const isAny = (text: string): boolean => text === '*' || text === '?'
+const isWildcard = (range: string): boolean => /^[*?](?:-|$)/.test(range)
 
-function ends(range: string, whole: string, bounds: Bounds): readonly [Read, Read] {
-  const [low = '', high, ...more] = range.split('-')
-  if (isAny(low)) return [bounds.least, bounds.most]
-  const first = numberOrName(low, bounds)
-  if (typeof first === 'string' || high === undefined) return [first, first]
-  return [first, more.length > 0 ? `too many hyphens: ${whole}` : numberOrName(high, bounds)]
+/** A single value with a step runs to the end of the field: `0/5` means `0-59/5`. */
+function parseEnds(range: string, term: string, bounds: Bounds): readonly [Parsed<number>, Parsed<number>] {
+  if (isWildcard(range)) return [bounds.min, bounds.max]
+  const [low = '', high, ...extra] = range.split('-')
+  const first = parseValue(low, bounds)
+  if (high === undefined) return [first, term.includes('/') ? bounds.max : first]
+  return [first, extra.length > 0 ? `too many hyphens: ${term}` : parseValue(high, bounds)]
 }
 
-function outside(first: number, last: number, whole: string, { least, most }: Bounds): string | undefined {
-  if (first < least) return `beginning of range (${first}) below minimum (${least}): ${whole}`
-  if (last > most) return `end of range (${last}) above maximum (${most}): ${whole}`
-  return first > last ? `beginning of range (${first}) beyond end of range (${last}): ${whole}` : undefined
-}
-
-/** `8-18/2` */
-function partMistake(whole: string, bounds: Bounds): string | undefined {
-  const [range = '', step, ...more] = whole.split('/')
-  const [first, end] = ends(range, whole, bounds)
+/** Parses one term of a list, such as `8-18/2`. */
+function parseTerm(term: string, bounds: Bounds): Parsed<Field> {
+  const [range = '', stepText = '1', ...extra] = term.split('/')
+  const [first, last] = parseEnds(range, term, bounds)
+  const step = extra.length > 0 ? `too many slashes: ${term}` : parseNumber(stepText)
   if (typeof first === 'string') return first
-  if (typeof end === 'string') return end
-  const every = step === undefined ? 1 : numberIn(step)
-  if (typeof every === 'string') return every
-  if (more.length > 0) return `too many slashes: ${whole}`
-  const last = step !== undefined && !range.includes('-') ? bounds.most : end
-  return (
-    outside(first, last, whole, bounds) ??
-    (every === 0 ? `step of range should be a positive number: ${whole}` : undefined)
-  )
+  if (typeof last === 'string') return last
+  if (typeof step === 'string') return step
+  if (first < bounds.min) return `beginning of range (${first}) below minimum (${bounds.min}): ${term}`
+  if (last > bounds.max) return `end of range (${last}) above maximum (${bounds.max}): ${term}`
+  if (first > last) return `beginning of range (${first}) beyond end of range (${last}): ${term}`
+  if (step === 0) return `step of range should be a positive number: ${term}`
+  const values = Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, index) => first + index * step)
+  return { values: new Set(values), isWildcard: isWildcard(range) && step === 1 }
 }
 
-const DESCRIPTORS = ['@yearly', '@annually', '@monthly', '@weekly', '@daily', '@midnight', '@hourly']
+const allOrError = (results: readonly Parsed<Field>[]): Parsed<readonly Field[]> =>
+  results.find((result) => typeof result === 'string') ?? (results as readonly Field[])
+
+function parseField(text: string, bounds: Bounds): Parsed<Field> {
+  const terms = allOrError((text.match(/[^,]+/g) ?? []).map((term) => parseTerm(term, bounds)))
+  if (typeof terms === 'string') return terms
+  return {
+    values: new Set(terms.flatMap(({ values }) => [...values])),
+    isWildcard: terms.some((term) => term.isWildcard),
+  }
+}
+
+function parseCalendar(text: string): Parsed<Calendar> {
+  const words = text.match(/\S+/g) ?? []
+  if (words.length !== FIELDS.length) return `expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`
+  const fields = allOrError(words.map((word, index) => parseField(word, FIELDS[index]!)))
+  if (typeof fields === 'string') return fields
+  const [minute, hour, day, month, weekday] = fields as readonly [Field, Field, Field, Field, Field]
+  return { minute, hour, day, month, weekday }
+}
+
+const DESCRIPTORS: Readonly<Record<string, string>> = {
+  '@yearly': '0 0 1 1 *',
+  '@annually': '0 0 1 1 *',
+  '@monthly': '0 0 1 * *',
+  '@weekly': '0 0 * * 0',
+  '@daily': '0 0 * * *',
+  '@midnight': '0 0 * * *',
+  '@hourly': '0 * * * *',
+}
+
 const EVERY = '@every '
 
-function descriptorMistake(text: string): string | undefined {
-  if (DESCRIPTORS.includes(text)) return undefined
+function parseDescriptor(text: string): Parsed<Schedule> {
+  const fields = DESCRIPTORS[text]
+  if (fields) return parseCalendar(fields)
   if (!text.startsWith(EVERY)) return `unrecognized descriptor: ${text}`
   const duration = parseDuration(text.slice(EVERY.length))
-  return typeof duration === 'string' ? `failed to parse duration ${text}: ${duration}` : undefined
+  if (typeof duration === 'string') return `failed to parse duration ${text}: ${duration}`
+  return { every: seconds(Math.max(1, Math.floor(duration / 1000))) }
 }
 
-const ZONE = /^(?:CRON_)?TZ=\S+\s+/
+const ZONE_PREFIX = /^(?:CRON_)?TZ=\S+\s+/
 
-export function scheduleMistake(text: string): string | undefined {
-  const schedule = text.replace(ZONE, '')
-  if (schedule.startsWith('@')) return descriptorMistake(schedule)
-  const fields = schedule.split(/\s+/).filter((field) => field !== '')
-  if (fields.length !== FIELDS.length) return `expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`
-  for (const [place, field] of fields.entries())
-    for (const part of field.split(',').filter((one) => one !== '')) {
-      const mistake = partMistake(part, FIELDS[place]!)
-      if (mistake) return mistake
-    }
-  return undefined
+/** Returns the schedule, or upstream's error message. */
+export const parseSchedule = rememberedByText((text): Parsed<Schedule> => {
+  const schedule = text.replace(ZONE_PREFIX, '')
+  return schedule.startsWith('@') ? parseDescriptor(schedule) : parseCalendar(schedule)
+})
+
+/** Returns the error message for an invalid schedule. */
+export function scheduleError(text: string): string | undefined {
+  const schedule = parseSchedule(text)
+  return typeof schedule === 'string' ? schedule : undefined
 }

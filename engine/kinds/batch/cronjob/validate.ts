@@ -8,12 +8,12 @@ import type { CronJob, CronJobSpec, JobSpec, JobTemplateSpec } from '../../../ap
 import { all, at, type Check, FINE, need, notNegative, oneOf } from '../../../api/validate/check.ts'
 import { asWritten } from '../../../api/validate/internal-form.ts'
 import { invalid, notSupported } from '../../../api/validate/problems.ts'
+import { loadTimeZone } from '../../../std/time-zone.ts'
 import { jobSpec } from '../job/validate.ts'
-import { isTimeZone } from './next-time.ts'
-import { scheduleMistake } from './schedule.ts'
+import { scheduleError } from './schedule.ts'
 
 const schedule: Check<string> = (text, path) => {
-  const mistake = scheduleMistake(text)
+  const mistake = scheduleError(text)
   if (mistake) return [invalid(path, text, mistake)]
   const said = 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead'
   return text.includes('TZ') ? [invalid(path, text, said)] : FINE
@@ -30,7 +30,7 @@ const timeZone: Check<string> = (zone, path) => {
   if (zone === '') return [invalid(path, zone, 'timeZone must be nil or non-empty string')]
   const said = 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'
   if (zone.toLowerCase() === 'local') return [invalid(path, zone, said)]
-  return ZONE.test(zone) && isTimeZone(zone) ? FINE : [invalid(path, zone, `unknown time zone ${zone}`)]
+  return ZONE.test(zone) && loadTimeZone(zone) ? FINE : [invalid(path, zone, `unknown time zone ${zone}`)]
 }
 
 /** Each of its Jobs has a selector of its own. */
