@@ -408,3 +408,10 @@ export function decode(value: unknown, type: TypeName, mode: FieldValidation, du
   const error = state.fatal ?? state.saved ?? strict
   return { object, strictErrors, ...(error !== undefined && { error }) }
 }
+
+/** Whether a value can be decoded as a field of this type. Unknown fields are ignored. */
+export function isDecodable(value: unknown, is: FieldType): boolean {
+  const state = freshState(undefined, undefined)
+  readerOf(is)(value, state)
+  return (state.fatal ?? state.saved) === undefined
+}

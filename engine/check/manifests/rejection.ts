@@ -2,6 +2,7 @@
 import type { FieldType, ServedKind } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
 import type { Status } from '../../api/status.ts'
+import { describeUndecodable, undecodableFields } from './decode-error.ts'
 import type { Finding } from './finding.ts'
 import { findingAt } from './identity.ts'
 import { fieldPath, type Manifest } from './manifest.ts'
@@ -46,6 +47,11 @@ export function rejectionFindings(
   served: ServedKind,
   { message = '', details }: Status,
 ): readonly Finding[] {
+  const undecodable = undecodableFields(manifest.object, served)
+  if (undecodable.length > 0)
+    return undecodable.map((field) =>
+      findingAt(manifest, field.path, 'error', { rule: 'invalid-manifest', ...describeUndecodable(field, served) }),
+    )
   const causes = details?.causes ?? []
   if (causes.length > 0)
     return causes.map(({ field = '', message: why = '' }) => invalid(manifest, field, field ? `${field}: ${why}` : why))
