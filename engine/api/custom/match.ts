@@ -3,10 +3,9 @@
  * refuse: a schema may have become stricter since.
  *
  * Upstream: k8s.io/kube-openapi/pkg/validation/validate, apiextensions-apiserver/pkg/apiserver/validation/{validation,ratcheting}.go
- * Left out: patterns are read as JavaScript's regular expressions, which are nearly Go's.
  */
 import { isGoInteger } from '../../std/go-value.ts'
-import { rememberedByText } from '../../std/remembered.ts'
+import { compileRe2 } from '../../std/re2.ts'
 import { equalJson } from '../equal.ts'
 import type { Problem } from '../problem.ts'
 import { invalid, notSupported, printed, required, tooLong, tooMany } from '../validate/problems.ts'
@@ -93,21 +92,18 @@ function typeMatch(value: unknown, schema: Schema, place: string): Found {
 
 // ---- texts ----
 
-const patternOf = rememberedByText((source): RegExp => {
-  const [, flags = '', rest = source] = /^\(\?([is]+)\)(.*)$/s.exec(source) ?? []
-  try {
-    return new RegExp(rest, `${flags}u`)
-  } catch {
-    return /(?:)/
-  }
-})
+/** Invalid patterns are rejected when the CustomResourceDefinition is created. */
+function matchesPattern(source: string, text: string): boolean {
+  const pattern = compileRe2(source)
+  return 'problem' in pattern || pattern.test(text)
+}
 
 function textProblem(text: string, { maxLength, minLength, pattern }: Schema, place: string): Problem | undefined {
   const length = [...text].length
   if (maxLength !== undefined && length > maxLength) return tooLong(fieldOf(place), maxLength)
   if (minLength !== undefined && length < minLength)
     return inBody(place, text, `should be at least ${minLength} chars long`)
-  return pattern && !patternOf(pattern).test(text) ? inBody(place, text, `should match '${pattern}'`) : undefined
+  return pattern && !matchesPattern(pattern, text) ? inBody(place, text, `should match '${pattern}'`) : undefined
 }
 
 function textMatch(text: string, schema: Schema, place: string): Found {

@@ -63,14 +63,14 @@ const LISTS: Table = {
 
 const findAll = (text: string, source: string, limit = -1n): Value =>
   withPattern(source, (pattern) => {
-    const found = [...text.matchAll(new RegExp(pattern.source, `${pattern.flags}g`))].map(([all]) => all)
+    const found = pattern.findAll(text)
     return limit < 0n ? found : found.slice(0, Number(limit))
   })
 
 const PATTERNS: Table = {
   'jsonpatch.escapeKey(string): string': (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'),
   'string.find(string): string': (text: string, source: string) =>
-    withPattern(source, (pattern) => pattern.exec(text)?.[0] ?? ''),
+    withPattern(source, (pattern) => pattern.find(text) ?? ''),
   'string.findAll(string): list(string)': findAll,
   'string.findAll(string, int): list(string)': findAll,
 }

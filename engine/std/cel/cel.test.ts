@@ -52,3 +52,11 @@ test('the type of an expression is known before it is asked', () => {
   const program = read("{'a': [name.size()]}")
   expect(isUnreadable(program) ? program.problem : typeText(program.type)).toBe('map(string, list(int))')
 })
+
+test.each([
+  "'ABC'.matches('^(?i)[[:alpha:]]+$')",
+  String.raw`size(b'\000\xff') == 2 && b'\303\277' == b'ÿ' && size(br'\xff') == 4`,
+  "timestamp('2024-07-01T12:00:00Z').getHours('Europe/Berlin') == 14",
+  "timestamp('2024-01-01T12:00:00Z').getHours('Europe/Berlin') == 13",
+  "timestamp('2024-01-01T12:00:00Z').getMinutes('-02:20') == 40",
+])('%s is true', (expression) => expect(said(expression)).toBe(true))

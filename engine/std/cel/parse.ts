@@ -5,8 +5,7 @@
  * Upstream: github.com/google/cel-go/parser/{parser,macro}.go
  * Left out: of several mistakes in the order of words, all behind the first that is more than one word too many.
  */
-import { utf8Bytes } from '../base64.ts'
-import { type Mistake, saidBy, type Token, wordsOf } from './tokens.ts'
+import { bytesValue, type Mistake, stringValue, type Token, wordsOf } from './tokens.ts'
 import { bytesOf, uintOf, type Value } from './values.ts'
 
 interface Placed {
@@ -294,8 +293,8 @@ function primary(reading: Reading): Node {
   if (is === 'mark') return bracketed(reading, token)
   if (is === 'name')
     return Object.hasOwn(WORDS, text) ? { is: 'literal', value: WORDS[text]!, at } : named(reading, token)
-  if (is === 'string') return { is: 'literal', value: saidBy(text), at }
-  if (is === 'bytes') return { is: 'literal', value: bytesOf(utf8Bytes(saidBy(text.slice(1)))), at }
+  if (is === 'string') return { is: 'literal', value: stringValue(text), at }
+  if (is === 'bytes') return { is: 'literal', value: bytesOf(bytesValue(text.slice(1))), at }
   return number(reading, token)
 }
 

@@ -1,8 +1,9 @@
-/** Regular expressions in rules. See go-pattern.ts */
-import { goPattern } from '../go-pattern.ts'
+/** Regular expressions in CEL, which have RE2 syntax. */
+import { compileRe2, type Re2 } from '../re2.ts'
 import { failed, type Value } from './values.ts'
 
-export function withPattern(source: string, use: (pattern: RegExp) => Value): Value {
-  const pattern = goPattern(source)
-  return pattern instanceof RegExp ? use(pattern) : failed(pattern.problem)
+/** Calls `use` with the compiled pattern. An invalid pattern is an evaluation error. */
+export function withPattern(source: string, use: (pattern: Re2) => Value): Value {
+  const pattern = compileRe2(source)
+  return 'problem' in pattern ? failed(pattern.problem) : use(pattern)
 }

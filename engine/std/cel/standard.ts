@@ -2,12 +2,12 @@
  * What every expression can do: operators, and functions that turn values of one type into those of another.
  *
  * Upstream: github.com/google/cel-go/common/stdlib, common/types
- * Left out: time zones other than offsets from UTC.
  */
 import { textOfUtf8, utf8Bytes } from '../base64.ts'
 import { parseDuration } from '../duration.ts'
 import { goFloat } from '../go-value.ts'
 import { parseUnix, unixTimestamp } from '../time.ts'
+import { loadTimeZone } from '../time-zone.ts'
 import type { Table } from './functions.ts'
 import { typeNamed } from './run.ts'
 import {
@@ -265,12 +265,13 @@ export const valueFrom = (type: 'timestamp' | 'duration', text: string): Value =
 
 // ---- parts of times ----
 
-/** In the zone that is east of UTC by so much: `+02:00`. */
+/** The local time in seconds, in a named zone or at an offset such as `+02:00`. Undefined if the zone is unknown. */
 function shifted(time: Special, zone = 'UTC'): bigint | undefined {
-  const [, sign, hours = 0, minutes = 0] = /^([-+]?)(\d\d):(\d\d)$/.exec(zone) ?? []
-  if (sign === undefined && zone !== 'UTC') return undefined
-  const offset = BigInt(Number(hours) * 60 + Number(minutes)) * 60n
-  return secondsOf(time) + (sign === '-' ? -offset : offset)
+  const unix = secondsOf(time)
+  const [, sign, hours, minutes] = /^([-+]?)(\d\d?):(\d\d?)$/.exec(zone) ?? []
+  if (sign !== undefined) return unix + BigInt(`${sign}${Number(hours) * 3600 + Number(minutes) * 60}`)
+  const offset = loadTimeZone(zone || 'UTC')?.(Number(unix) * 1000)
+  return offset === undefined ? undefined : unix + BigInt(offset / 1000)
 }
 
 const DAY = 86_400n

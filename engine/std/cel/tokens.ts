@@ -4,6 +4,7 @@
  * Upstream: github.com/google/cel-go/parser/gen/CEL.g4
  * Left out: names between backticks.
  */
+import { utf8Bytes } from '../base64.ts'
 
 /** Something wrong, and where: an offset into the text. */
 export interface Mistake {
@@ -94,11 +95,26 @@ const unescaped = (escape: string): string => {
   return LETTERS[mark] ?? mark
 }
 
-/** What a text says, without its quotes. */
-export function saidBy(literal: string): string {
+const ESCAPE_SEQUENCE = /\\([xX]..|u.{4}|U.{8}|[0-3]..|[\s\S])/
+
+/** Splits the content of a literal: even pieces are verbatim, and odd pieces are escapes without their backslash. */
+function piecesOf(literal: string): readonly string[] {
   const isRaw = /^[rR]/.test(literal)
   const text = isRaw ? literal.slice(1) : literal
   const quotes = /^("""|''')/.test(text) ? 3 : 1
   const inside = text.slice(quotes, -quotes)
-  return isRaw ? inside : inside.replace(/\\([xX]..|u.{4}|U.{8}|[0-3]..|[\s\S])/g, (_all, escape) => unescaped(escape))
+  return isRaw ? [inside] : inside.split(ESCAPE_SEQUENCE)
 }
+
+/** The value of a string literal. */
+export const stringValue = (literal: string): string =>
+  piecesOf(literal)
+    .map((piece, index) => (index % 2 === 0 ? piece : unescaped(piece)))
+    .join('')
+
+/** The value of a bytes literal without its `b`. An octal or hexadecimal escape is one byte, not a code point. */
+export const bytesValue = (literal: string): readonly number[] =>
+  piecesOf(literal).flatMap((piece, index) => {
+    if (index % 2 === 0) return utf8Bytes(piece)
+    return /^[xX0-3]/.test(piece) ? [unescaped(piece).charCodeAt(0)] : utf8Bytes(unescaped(piece))
+  })

@@ -7,7 +7,7 @@ import type { Problem } from '../../../api/problem.ts'
 import type { JSONSchemaProps } from '../../../api/types.generated.ts'
 import { FINE, itemsOf } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
-import { goPattern } from '../../../std/go-pattern.ts'
+import { compileRe2 } from '../../../std/re2.ts'
 
 export const isSchema = (value: unknown): value is JSONSchemaProps =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -148,7 +148,7 @@ function restrictions(
   mayBeginWithPair = false,
 ): readonly Problem[] {
   const { pattern, not } = schema
-  const read = goPattern(pattern ?? '')
+  const read = compileRe2(pattern ?? '')
   const wrong = 'problem' in read ? read.problem : undefined
   return [
     ...(mayBePair ? FINE : itemsOf(schema.anyOf).flatMap((one, index) => nested(one, `${path}.anyOf[${index}]`))),
