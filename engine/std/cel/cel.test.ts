@@ -59,4 +59,5 @@ test.each([
   "timestamp('2024-07-01T12:00:00Z').getHours('Europe/Berlin') == 14",
   "timestamp('2024-01-01T12:00:00Z').getHours('Europe/Berlin') == 13",
   "timestamp('2024-01-01T12:00:00Z').getMinutes('-02:20') == 40",
+  "optional.of(1) != null && duration('1s') != null",
 ])('%s is true', (expression) => expect(said(expression)).toBe(true))

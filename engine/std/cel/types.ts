@@ -53,7 +53,9 @@ const isLetter = ({ name }: Type): boolean => name.length === 1
 /** What each letter of a signature stands for. */
 export type Letters = Map<string, Type>
 
-const NULLABLE: readonly string[] = ['timestamp', 'duration', 'null']
+const NULLABLE: readonly string[] = ['timestamp', 'duration', 'optional_type', 'null']
+
+const isNullable = ({ name, field }: Type): boolean => NULLABLE.includes(name) || field !== undefined
 
 function fitsLetter(given: Type, { name }: Type, letters: Letters): boolean {
   const known = letters.get(name)
@@ -68,8 +70,8 @@ function fitsLetter(given: Type, { name }: Type, letters: Letters): boolean {
 export function fits(given: Type, wanted: Type, letters: Letters): boolean {
   if (isLetter(wanted)) return fitsLetter(given, wanted, letters)
   if (isAny(given) || isAny(wanted)) return true
-  if (given.name === 'null') return NULLABLE.includes(wanted.name) || wanted.field !== undefined
-  if (wanted.name === 'null') return given.field !== undefined
+  if (given.name === 'null') return isNullable(wanted)
+  if (wanted.name === 'null') return isNullable(given)
   if (given.name !== wanted.name || given.of?.length !== wanted.of?.length) return false
   return (wanted.of ?? []).every((inner, index) => fits(given.of![index]!, inner, letters))
 }
