@@ -117,6 +117,15 @@ describe('what the checker cannot know is an assumption', () => {
       [deployment({ pod: 'readinessGates: [{conditionType: elb.example.com/ok}]' })],
       'readiness gates',
     ],
+    [
+      'a label that Pods add at run time',
+      [
+        "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: a}, rules: [{apiGroups: [''], resources: [pods], verbs: [patch]}]}",
+        deployment(),
+        service('web, role: primary'),
+      ],
+      'may create or label',
+    ],
     ['a webhook', [WEBHOOK, deployment(), service()], 'webhooks were not called'],
     ['another Service CIDR', [deployment(), service('web', 'clusterIP: 172.20.0.53')], 'Service CIDRs'],
     ['dual stack', [deployment(), service('web', 'ipFamilyPolicy: RequireDualStack')], 'Service CIDRs'],

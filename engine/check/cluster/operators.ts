@@ -31,9 +31,11 @@ const POD_OWNERS = ['pods', 'deployments', 'statefulsets', 'daemonsets', 'jobs']
 
 function allowsCreating({ rules }: RoleObject, resource: string): boolean {
   const meant = [...(resource === 'pods' ? POD_OWNERS : [resource]), '*']
+  // Leader election by label, as Vault and Patroni do it, makes a Pod match a selector that its template does not.
+  const allowing = resource === 'pods' ? ['create', 'patch', 'update', '*'] : ['create', '*']
   return (rules ?? []).some(
     ({ verbs, resources }) =>
-      (verbs ?? []).some((verb) => verb === 'create' || verb === '*') && resources?.some((one) => meant.includes(one)),
+      verbs?.some((verb) => allowing.includes(verb)) && resources?.some((one) => meant.includes(one)),
   )
 }
 

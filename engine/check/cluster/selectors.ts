@@ -52,7 +52,7 @@ function hintFor({ known }: Planning, selector: Labels, namespace: string): stri
 /** Who else may create the Pods or the workload; undefined if their absence is an error. */
 function otherSource(planning: Planning, namespace: string, options: MissingObjectOptions): string | undefined {
   const creator = possibleCreator(planning.input, 'pods')
-  if (creator) return `${creator} may create them`
+  if (creator) return `${creator} may create or label them`
   const isOpen = planning.input.workloads.length === 0 || namespace === 'kube-system'
   return (isOpen && !planning.isClosed) || options.isIncomplete
     ? 'they were assumed to be deployed separately'
