@@ -144,6 +144,19 @@ test.each([
   expect(await jsonOf({}, '--static')).toMatchObject({ exit: 0 })
 })
 
+test('the Config applies to the manifests beside a Check, and to --each', async () => {
+  const files = {
+    'kubefold.yaml': config('variables: {TAG: "1.27"}\ncluster: {nodes: [{count: 5}]}'),
+    'a.yaml': checkOf('always: nodes.size() == 5') + deployment({ image: 'nginx:${TAG}' }),
+    '.other/web.yaml': NGINX,
+  }
+  expect(await jsonOf(files)).toMatchObject({ exit: 0, assumptions: [] })
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
+  const code = await check.run(parseFlags(check, [join(folder, 'a.yaml'), '--each', join(folder, '.other')]))
+  write.mockRestore()
+  expect(code).toBe(0)
+})
+
 test('--static validates the manifests beside a Check and does not run it', async () => {
   const report = await jsonOf({ 'a.yaml': checkOf('always: ready') + deployment({ replicas: -1 }) }, '--static')
   expect(report).toMatchObject({ exit: 1, checks: [] })

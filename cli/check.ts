@@ -17,13 +17,14 @@ import {
   sourceReader,
   writeReports,
 } from './check/report/index.ts'
-import { type RunOptions, runCheckCommand } from './check/run.ts'
+import { loadEnvironment, type RunOptions, runCheckCommand } from './check/run.ts'
 import { EXIT, type Given, type Subcommand, UsageProblem } from './command.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
-function runEach(given: Given, paths: readonly string[]): number {
+async function runEach(given: Given, paths: readonly string[]): Promise<number> {
   const [runs, checks] = [runsOf(given), manifestFiles(given.args)]
-  const options = { seed: seedOf(given), ...(runs !== undefined && { runs }) }
+  const { environment } = loadEnvironment(await loadConfig(given.args, given.text('config')), nodeCountOf(given))
+  const options = { seed: seedOf(given), environment, ...(runs !== undefined && { runs }) }
   const rows = manifestFiles(paths).map(
     (other) =>
       [

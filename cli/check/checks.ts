@@ -9,6 +9,7 @@ import { inputSource } from '../../engine/check/spec/input-source.ts'
 import { inputsFor } from '../../engine/check/spec/inputs.ts'
 import type { CheckResult } from '../../engine/check/spec/result.ts'
 import { runCheck } from '../../engine/check/spec/run-check.ts'
+import type { Millis } from '../../engine/std/time.ts'
 import { linkFor } from '../../lessons/site/page/link.ts'
 import { startProgress } from '../progress.ts'
 import { diskFiles, type ManifestFile } from './files.ts'
@@ -21,6 +22,7 @@ export interface CheckFlags extends Pick<SourceOptions, 'values' | 'set' | 'name
   /** The address of the playground, for links. */
   readonly page: string
   readonly environment?: Environment
+  readonly timeout: Millis
 }
 
 const REPLAYABLE_RULES = ['check/broken', 'check/step-failed']
@@ -45,6 +47,7 @@ function runOne(manifest: Manifest, documents: readonly Manifest[], flags: Check
       manifest,
       inputsOf: (check) => inputsFor(check, source),
       seed,
+      timeout: flags.timeout,
       lints,
       ...(environment && { environment }),
       ...(runs !== undefined && { runs }),

@@ -61,14 +61,22 @@ function withoutRepeats(result: ApplicationResult, checks: readonly CheckResult[
   return { ...result, findings: withoutLinted(result.findings, checks).filter((one) => !reported.has(keyOf(one))) }
 }
 
+/** Reads `cluster.existing`. The findings are its problems. */
+export function loadEnvironment(
+  config: Config,
+  nodeCount: number | undefined,
+): { readonly environment: Environment; readonly findings: readonly Finding[] } {
+  const { manifests, findings } = loadManifests(diskFiles, config.existing ?? [], { config })
+  return { environment: { config, existing: manifests, ...(nodeCount && { nodeCount }) }, findings }
+}
+
 export async function runCheckCommand(options: RunOptions): Promise<Report> {
   const { config, seed, timeout, nodeCount, isStatic } = options
   const progress = startProgress()
   const onProgress = (text: string): void => progress.note(() => text)
   const sources = loadSources(diskFiles, options)
   requireInput(sources, options.paths)
-  const existing = loadManifests(diskFiles, config.existing ?? [], { config })
-  const environment: Environment = { config, existing: existing.manifests, ...(nodeCount && { nodeCount }) }
+  const { environment, findings } = loadEnvironment(config, nodeCount)
   const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
     (one) => ({ ...one, builtImages: builtImages(diskFiles, one.path) }),
   )
@@ -87,11 +95,7 @@ export async function runCheckCommand(options: RunOptions): Promise<Report> {
     ...(nodeCount && { nodes: nodeCount }),
     ...{ seed, timeout, isStatic, checks },
     applications: results.map((result) => withoutRepeats(result, checks)),
-    findings: [
-      ...sources.findings,
-      ...existing.findings,
-      ...new Map(forbidden.map((one) => [keyOf(one), one])).values(),
-    ],
+    findings: [...sources.findings, ...findings, ...new Map(forbidden.map((one) => [keyOf(one), one])).values()],
     skipped: sources.skipped,
   }
 }

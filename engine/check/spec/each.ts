@@ -35,7 +35,7 @@ function summaryOf({ name, expectations, findings }: CheckResult): EachResult {
 }
 
 function runAll(checks: TextFile, file: TextFile, { find = () => [], ...options }: EachOptions): readonly EachResult[] {
-  const source: InputSource = { documents: [], load: () => manifestsIn([file]), find }
+  const source: InputSource = { own: manifestsIn([]), load: () => manifestsIn([file]), find }
   const inputsOf: Parameters<typeof runCheck>[0]['inputsOf'] = (check) =>
     inputsFor({ ...check, manifests: [file.path] }, source)
   return readManifests(checks.text, checks.path)

@@ -3,6 +3,7 @@ import type { Manifest } from '../manifests/manifest.ts'
 import { loadManifests, type SourceOptions } from '../sources/discover.ts'
 import { type FileTree, sortedNames } from '../sources/file-tree.ts'
 import { join, parentOf } from '../sources/paths.ts'
+import { prepare } from '../sources/prepare.ts'
 import { decodeText } from '../sources/text.ts'
 import { type InputSource, type TextFile, withoutChecks } from './inputs.ts'
 
@@ -35,6 +36,8 @@ export function inputSource(
   options: Omit<SourceOptions, 'paths'> = {},
 ): InputSource {
   const checkPath = files.normalize(check.place.file)
+  const preparation = { namespace: options.namespace, variables: options.config?.variables ?? {} }
+  const own = prepare({ manifests: withoutChecks(documents), findings: [], assumptions: [] }, preparation)
   const resolve = (path: string, index: number): string => {
     const resolved = join(parentOf(checkPath), path)
     const { file, line } = check.placeOf(['spec', 'manifests', String(index)])
@@ -49,8 +52,8 @@ export function inputSource(
     const loaded = others.length > 0 ? loadManifests(files, others, options) : { manifests: [], findings: [] }
     return {
       ...loaded,
-      manifests: withoutChecks([...(resolved.some(isOwnFile) ? documents : []), ...loaded.manifests]),
+      manifests: withoutChecks([...(resolved.some(isOwnFile) ? own.manifests : []), ...loaded.manifests]),
     }
   }
-  return { documents, load, find: stepFiles(files, checkPath) }
+  return { own, load, find: stepFiles(files, checkPath) }
 }

@@ -63,20 +63,19 @@ export function manifestsInSteps(check: CheckFile, { files }: CheckInputs, check
 
 /** Where the inputs of a Check come from. Paths are relative to the folder of the Check. */
 export interface InputSource {
-  /** All documents of the Check's file. */
-  readonly documents: readonly Manifest[]
+  /** The other documents of the Check's file. */
+  readonly own: LoadedManifests
   readonly load: (paths: readonly string[]) => LoadedManifests
   /** The file, or the files below the folder. Nothing if it does not exist, since an earlier step may create it. */
   readonly find: (path: string) => readonly TextFile[]
 }
 
-export function inputsFor(check: CheckFile, { documents, load, find }: InputSource): LoadedInputs {
+export function inputsFor(check: CheckFile, { own, load, find }: InputSource): LoadedInputs {
   const files = Object.fromEntries(
     pathsInSteps(check)
       .flatMap(find)
       .map(({ path, text }) => [path, text]),
   )
-  const loaded =
-    check.manifests.length > 0 ? load(check.manifests) : { manifests: withoutChecks(documents), findings: [] }
+  const loaded = check.manifests.length > 0 ? load(check.manifests) : own
   return { ...loaded, files }
 }

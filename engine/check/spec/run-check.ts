@@ -1,8 +1,10 @@
 /** Runs one Check: reads it, deploys its manifests, searches for a violation, and reports the result. */
+
 import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
 import { HOME_FILES } from '../../cluster/presets/named.ts'
 import { remembered } from '../../std/remembered.ts'
+import type { Millis } from '../../std/time.ts'
 import { type Deployed, deploy, type Environment } from '../cluster/deploy.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
 import { findLints } from '../lints/find.ts'
@@ -27,6 +29,8 @@ export interface CheckOptions {
   readonly inputsOf: (check: CheckFile) => LoadedInputs
   readonly seed: number
   readonly environment?: Environment
+  /** How long the manifests may take to become ready. */
+  readonly timeout?: Millis
   /** Overrides the Check's `runs`. */
   readonly runs?: number
   /** The Check's own `lints` override these. */
@@ -135,6 +139,7 @@ function deployer(check: CheckFile, inputs: LoadedInputs, options: CheckOptions)
     environment,
     preset,
     addOns,
+    ...(options.timeout !== undefined && { timeout: options.timeout }),
     files: inputs.files,
     later: manifestsInSteps(check, inputs, manifest.place.file),
   }
