@@ -4,10 +4,12 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/{json,yaml}, apiserver/pkg/endpoints/handlers/negotiation
  * Left out: CBOR; a value that comes twice under one key of YAML is told only for keys, not for merged maps.
  */
+
 import { headRefusal, summaryOf } from '../../api/decode-body.ts'
 import { isMap } from '../../api/merge-patch.ts'
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import { failure, type Status } from '../../api/status.ts'
+import { exactNumber } from '../../std/json.ts'
 import { duplicateKeyErrors, parseYaml, splitYaml } from '../../std/yaml.ts'
 import { badRequest, unsupportedMediaType } from '../refusals.ts'
 import { readProtobuf, summaryOfBytes } from './protobuf.ts'
@@ -37,6 +39,7 @@ export const mediaType = (header: string): string | undefined => MEDIA_TYPE.exec
 
 /** YAML becomes JSON before it is decoded, with its keys in order. */
 function inKeyOrder(value: unknown): unknown {
+  if (typeof value === 'bigint') return exactNumber(String(value))
   if (Array.isArray(value)) return value.map(inKeyOrder)
   if (!isMap(value)) return value
   return Object.fromEntries(

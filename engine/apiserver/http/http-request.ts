@@ -7,7 +7,7 @@ import type { Draft } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { isExactNumber } from '../../std/exact-number.ts'
-import { parseJson } from '../../std/json.ts'
+import { parseJson, withPlainNumbers } from '../../std/json.ts'
 import { duplicateKeyErrors } from '../../std/yaml.ts'
 import { badRequest, unsupportedMediaType } from '../refusals.ts'
 import type { Options, PatchType, Request, User, Verb } from '../request.ts'
@@ -92,7 +92,7 @@ function applyBody(text: string): Part {
   const read = readYaml(text)
   if ('problem' in read)
     return { unreadable: badRequest(`error decoding YAML: error converting YAML to JSON: ${read.problem}`) }
-  const value = read.value ?? {}
+  const value = withPlainNumbers(read.value) ?? {}
   if (!isObject(value))
     return {
       unreadable: badRequest(
