@@ -14,6 +14,7 @@ import { findingAt, kindOf, titleOf } from './manifests/identity.ts'
 import { type Inventory, inventoryOf } from './manifests/inventory.ts'
 import type { Manifest } from './manifests/manifest.ts'
 import type { ApplicationResult, ObjectResult } from './report.ts'
+import { withoutConfirmed } from './scenarios/confirmed-lints.ts'
 import type { ScenarioName } from './scenarios/result.ts'
 import { runScenarios } from './scenarios/run.ts'
 import type { Application } from './sources/application.ts'
@@ -92,7 +93,11 @@ function simulate(manifests: readonly Manifest[], options: ApplicationOptions & 
       ...applied.map((one) => objectResult(one.manifest, verdicts.get(one)!)),
       ...unvalidated.map((manifest) => objectResult(manifest, 'unjudged')),
     ],
-    findings: [...deployed.findings, ...(scenarios?.findings ?? []), ...linted],
+    findings: [
+      ...deployed.findings,
+      ...(scenarios?.findings ?? []),
+      ...withoutConfirmed(linted, scenarios?.confirmedLints ?? []),
+    ],
     assumptions: [...deployed.assumptions, ...(scenarios?.assumptions ?? [])],
     scenarios: scenarios?.results ?? [],
   }

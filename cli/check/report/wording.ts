@@ -110,9 +110,9 @@ export const isDisrupted = ({ staysAvailable, finishes }: WorkloadOutcome): bool
 const answer = (value: boolean | undefined): string => (value === undefined ? '-' : value ? 'yes' : 'NO')
 
 /** `NO (42s) / yes`: whether the workload stays available, and whether the operation finishes. */
-export function outcomeText({ staysAvailable, finishes, outage }: WorkloadOutcome): string {
+export function outcomeText({ staysAvailable, finishes, outage, isOutageOngoing }: WorkloadOutcome): string {
   if (staysAvailable === undefined && finishes === undefined) return '-'
-  return `${answer(staysAvailable)}${outage > 0 ? ` (${roundedTime(outage)})` : ''} / ${answer(finishes)}`
+  return `${answer(staysAvailable)}${outage > 0 ? ` (${isOutageOngoing ? '>' : ''}${roundedTime(outage)})` : ''} / ${answer(finishes)}`
 }
 
 export const SCENARIO_LEGEND = 'stays available (outage) / finishes'

@@ -3,7 +3,7 @@ import { isDeleting } from '../../api/object.ts'
 import { dependenciesOf, probeKillCause, readinessCause, shutdownCause } from './container-causes.ts'
 import { type Monitor, type Outage, TICK, type Track } from './monitor.ts'
 import { abridged, durationText, outageEntries, timelineOf } from './timeline.ts'
-import type { Baseline, Cause, Observation, Problem } from './trial.ts'
+import { type Baseline, type Cause, type Observation, type Problem, placeIn } from './trial.ts'
 
 export interface Trial {
   readonly baseline: Baseline
@@ -31,6 +31,15 @@ function causeOf({ baseline, monitor }: Trial, track: Track, outage: Outage, sym
   return has(outage, 'no-replica') ? undefined : shutdownCause(baseline, track.workload, port)
 }
 
+const unexplainedCause = ({ workload }: Track): Cause => ({
+  id: 'no-replica',
+  summary: 'no replica stays ready',
+  severity: 'error',
+  place: placeIn(workload, 'spec', 'replicas'),
+  message: 'all replicas are unavailable at the same time',
+  fix: 'Find in the timeline why the remaining Pods stop being ready, and limit how many are replaced at once.',
+})
+
 export interface AvailabilityRules {
   /** Why no replica was left. Undefined if the scenario did not remove all of them. */
   readonly whyNoReplica: () => Cause | undefined
@@ -45,21 +54,25 @@ export function judgeAvailability(
 ): Omit<Observation, 'finishes'> {
   const { baseline, monitor, trigger } = trial
   const outages = track.outages.filter((one) => (isSudden ? has(one, 'no-replica') : isSignificant(monitor, one)))
+  const needs = dependenciesOf(baseline, track.workload)
+  const fallback = needs.length === 0 ? unexplainedCause(track) : undefined
   const problems = new Map<string, Problem>()
   for (const outage of outages)
     for (const symptom of outage.symptoms.filter(({ type }) => !isSudden || type === 'no-replica')) {
-      const cause = symptom.type === 'no-replica' ? whyNoReplica() : causeOf(trial, track, outage, symptom)
+      const cause =
+        symptom.type === 'no-replica' ? (whyNoReplica() ?? fallback) : causeOf(trial, track, outage, symptom)
       if (!cause || problems.has(cause.id)) continue
       const timeline = timelineOf(monitor, trigger, outageEntries(monitor, track, outage, symptom))
       problems.set(cause.id, { cause, timeline })
     }
-  const needs = outages.length > 0 && problems.size === 0 ? dependenciesOf(baseline, track.workload) : []
+  const isCausedByDependency = outages.length > 0 && problems.size === 0 && needs.length > 0
   return {
     workload: track.workload,
     staysAvailable: outages.length === 0,
     outage: outages.reduce((sum, outage) => sum + lengthOf(monitor, outage), 0),
     problems: [...problems.values()],
-    ...(needs.length > 0 && { remark: `needs ${needs.join(', ')}` }),
+    ...(outages.some(({ until }) => until === undefined) && { isOutageOngoing: true }),
+    ...(isCausedByDependency && { remark: `not ready without ${needs.join(', ')}` }),
   }
 }
 

@@ -4,8 +4,9 @@ import type { World } from '../../cluster/world.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import { probeKillCause } from './container-causes.ts'
-import { type Subject, startMonitor } from './monitor.ts'
+import { type Subject, startMonitor, type Track } from './monitor.ts'
 import { isWorking, routesOf } from './routes.ts'
+import { stallCause } from './stall-causes.ts'
 import type { Baseline, Cause } from './trial.ts'
 import {
   autoscalerOf,
@@ -30,6 +31,9 @@ const PATIENCE = minutes(10)
 
 /** Two sync periods of the HorizontalPodAutoscaler. */
 const AUTOSCALER_DELAY = seconds(30)
+
+/** A CPU limit can make a start-up take this many times as long as its image rule says, and still be waited for. */
+const MAX_THROTTLING = 10
 
 const longestStartup = ({ images }: Deployed): Millis => Math.max(0, ...images.rules.map(({ startup = 0 }) => startup))
 
@@ -66,34 +70,45 @@ function isWithinAutoscalerRange(world: World, workload: Workload): boolean {
 }
 
 /** Ready is not yet steady: an autoscaler may still raise the replicas to its minimum, and a Pod without probes may still be starting. */
-function warmUp(deployed: Deployed, workloads: readonly Workload[], patience: Millis): World {
-  const ready = readyAmong(deployed.world, workloads)
+function warmUp(deployed: Deployed, ready: readonly Workload[], patience: Millis): World {
   const scaled = runUntil(deployed.world, AUTOSCALER_DELAY, (world) =>
     ready.every((workload) => isWithinAutoscalerRange(world, workload)),
   )
   const complete = runUntil(scaled, patience, (world) => readyAmong(world, ready).length === ready.length)
   const startup = longestStartup(deployed)
-  return startup === 0 ? complete : run(complete, complete.now + startup + seconds(5))
+  const started = startup === 0 ? complete : run(complete, complete.now + startup + seconds(5))
+  const routes = ready.flatMap((workload) => routesOf(started, workload))
+  return runUntil(started, minutes(1) + MAX_THROTTLING * startup, (world) =>
+    routes.every((route) => isWorking(world, route)),
+  )
+}
+
+const hasRestarted = ({ pods }: Track): boolean =>
+  pods.some(({ status }) => status?.containerStatuses?.some(({ restartCount }) => restartCount > 0))
+
+/** Why a workload that was ready when it was deployed has no steady state. */
+function lateCause(baseline: Baseline, track: Track, isReady: boolean): Cause | undefined {
+  const { world } = baseline
+  if (!isReady) return stallCause({ baseline, world, track, isRollout: false })
+  return hasRestarted(track) ? probeKillCause(baseline, world, track) : undefined
 }
 
 export function establishBaseline(deployed: Deployed): { baseline: Baseline; excluded: readonly Excluded[] } {
   const workloads = workloadsOf(deployed.applied)
+  const wasReady = new Set(workloads.filter(({ applied }) => deployed.verdicts.get(applied) === 'ready'))
   const patience = PATIENCE + longestDelay(deployed, workloads)
-  const world = warmUp(deployed, workloads, patience)
-  const { hasInferredNodes } = deployed
-  const empty: Baseline = { deployed, world, subjects: [], patience, hasInferredNodes }
-  const ready = new Set(readyAmong(world, workloads))
-  const reported = new Set(deployed.findings.filter(({ severity }) => severity === 'error').map(({ object }) => object))
+  const world = warmUp(deployed, [...wasReady], patience)
+  const empty: Baseline = { deployed, world, subjects: [], patience, hasInferredNodes: deployed.hasInferredNodes }
+
+  const isReady = new Set(readyAmong(world, workloads))
   const [subjects, excluded]: [Subject[], Excluded[]] = [[], []]
   const candidates = workloads.map((workload) => ({ workload, routes: routesOf(world, workload) }))
   for (const track of startMonitor(world, candidates).tracks) {
-    const { workload, routes, pods } = track
-    const hasRestarted = pods.some(({ status }) => status?.containerStatuses?.some((one) => one.restartCount > 0))
-    const cause = hasRestarted && !reported.has(workload.title) ? probeKillCause(empty, world, track) : undefined
+    const { workload, routes } = track
+    const cause = wasReady.has(workload) ? lateCause(empty, track, isReady.has(workload)) : undefined
     if (desiredReplicas(world, workload) === 0) excluded.push({ workload, reason: 'no replicas' })
     else if (cause) excluded.push({ workload, reason: cause.summary, cause })
-    else if (!ready.has(workload) || reported.has(workload.title))
-      excluded.push({ workload, reason: 'not ready to begin with' })
+    else if (!wasReady.has(workload)) excluded.push({ workload, reason: 'not ready to begin with' })
     else subjects.push({ workload, routes: routes.filter((route) => isWorking(world, route)) })
   }
   return { baseline: { ...empty, subjects }, excluded }

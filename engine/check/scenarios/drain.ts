@@ -63,7 +63,7 @@ function blockedProblems(trial: Trial, track: Track, domain: Domain, refusal: st
   const cause = blockedEvictionCause({ baseline, world: monitor.world, track, isRollout: false }, pods[0]!, domain)
   if (!cause) return []
   const text = `the eviction of Pod ${pods[0]!.metadata.name} is refused: ${refusal}`
-  const refused = { ...track, entries: [{ at: monitor.startedAt, text }, ...track.entries] }
+  const refused = { ...track, entries: [...track.entries, { at: monitor.startedAt, text }] }
   return [stallProblem(trial, refused, cause, `the drain still waits for ${counted(pods.length, 'Pod')}`)]
 }
 

@@ -41,10 +41,13 @@ function judge(trial: Trial, track: Track, domain: Domain): Observation {
 }
 
 /** Running with fewer replicas until the node returns is no error, and with inferred nodes it is not even known. */
-function degraded(trial: Trial, track: Track): Pick<Observation, 'problems' | 'remark'> {
+function degraded(trial: Trial, track: Track): Partial<Observation> {
   const { baseline, monitor } = trial
   const { world } = monitor
   const cause = stallCause({ baseline, world, track, isRollout: false })
+  // A real quota controller releases the share of a Pod on a lost node at its next resync, which is not modelled.
+  if (cause.id === 'quota')
+    return { finishes: undefined, remark: 'the replacement waits for the ResourceQuota to be recounted' }
   if (baseline.hasInferredNodes && cause.id.startsWith('replacement')) return { problems: [], remark: cause.summary }
   const state = `${liveReplicas(world, track).length} of ${desiredReplicas(world, track.workload)} replicas are ready`
   return { problems: [stallProblem(trial, track, { ...cause, severity: 'warning' }, state)] }

@@ -39,11 +39,14 @@ export interface Outage {
   readonly symptoms: (Symptom & { readonly at: Millis })[]
 }
 
+type Change = 'created' | 'scheduled' | 'terminating' | 'ready' | 'unready' | 'deleted'
+
 export interface Entry {
   readonly at: Millis
   readonly text: string
-  /** The uid of the Pod that it is about. */
+  /** The Pod that it is about, and the kind of change. */
   readonly pod?: string
+  readonly change?: Change
 }
 
 export interface Track extends Subject {
@@ -85,30 +88,47 @@ export function startMonitor(world: World, subjects: readonly Subject[]): Monito
 
 // ---- Pods ----
 
-function transitions(before: Pod | undefined, after: Pod): readonly string[] {
+function changesOf(before: Pod | undefined, after: Pod): readonly Change[] {
   const wasReady = before !== undefined && isPodReady(before)
-  const isScheduled = nodeOf(after) !== '' && (before === undefined || nodeOf(before) === '')
-  return [
-    ...(isScheduled ? [`is scheduled to ${nodeOf(after)}`] : before ? [] : ['is created and Pending']),
-    ...(isDeleting(after) && !(before && isDeleting(before)) ? [`on ${nodeOf(after)} starts terminating`] : []),
-    ...(isPodReady(after) && !wasReady ? ['becomes Ready'] : []),
-    ...(wasReady && !isPodReady(after) && !isDeleting(after) ? ['is no longer Ready'] : []),
-  ]
+  const changes: Readonly<Partial<Record<Change, boolean>>> = {
+    created: before === undefined && nodeOf(after) === '',
+    scheduled: nodeOf(after) !== '' && (before === undefined || nodeOf(before) === ''),
+    terminating: isDeleting(after) && !(before && isDeleting(before)),
+    ready: isPodReady(after) && !wasReady,
+    unready: wasReady && !isPodReady(after) && !isDeleting(after),
+  }
+  return (Object.keys(changes) as Change[]).filter((change) => changes[change])
 }
 
-function updatePods(track: Track, pods: readonly Pod[], at: Millis): void {
+function entryOf(world: World, pod: Pod, change: Change): Entry {
+  const node = nodeOf(pod)
+  const isUp = isNodeUp(world, node)
+  const texts: Readonly<Record<Change, string>> = {
+    created: 'is created and Pending',
+    scheduled: `is scheduled to ${node}`,
+    terminating: isUp
+      ? `on ${node} starts terminating`
+      : 'is evicted, because its toleration of an unreachable node has expired',
+    ready: 'becomes Ready',
+    unready: isUp ? 'is no longer Ready' : `is no longer Ready, because ${node} is marked NotReady`,
+    deleted: 'is deleted',
+  }
+  return { at: world.now, pod: pod.metadata.uid, change, text: `Pod ${pod.metadata.name} ${texts[change]}` }
+}
+
+function updatePods(world: World, track: Track, pods: readonly Pod[]): void {
+  const at = world.now
   if (pods.length === track.pods.length && pods.every((pod, index) => pod === track.pods[index])) return
   const before = new Map(track.pods.map((pod) => [pod.metadata.uid, pod]))
   const added: Entry[] = []
   for (const pod of pods) {
-    const { uid, name } = pod.metadata
-    const texts = transitions(before.get(uid), pod)
-    added.push(...texts.map((text) => ({ at, pod: uid, text: `Pod ${name} ${text}` })))
+    const { uid } = pod.metadata
+    added.push(...changesOf(before.get(uid), pod).map((change) => entryOf(world, pod, change)))
     if (!before.delete(uid)) track.progressAt = at
     track.uids.add(uid)
   }
-  for (const [uid, pod] of before) {
-    if (!isDeleting(pod)) track.entries.push({ at, pod: uid, text: `Pod ${pod.metadata.name} is deleted` })
+  for (const pod of before.values()) {
+    if (!isDeleting(pod)) track.entries.push(entryOf(world, pod, 'deleted'))
     track.progressAt = at
   }
   track.entries.push(...added)
@@ -169,7 +189,7 @@ function observe(monitor: Monitor): void {
   updateProxy(monitor)
   if (podsIn(world) !== monitor.seenPods) {
     const byWorkload = podsByWorkload(world)
-    for (const track of tracks) updatePods(track, byWorkload.get(track.workload.title) ?? [], world.now)
+    for (const track of tracks) updatePods(world, track, byWorkload.get(track.workload.title) ?? [])
     monitor.seenPods = podsIn(world)
   }
   for (const track of tracks) if (isAffected(world, track)) recordSymptoms(track, symptomsOf(monitor, track), world.now)

@@ -14,6 +14,8 @@ export interface WorkloadOutcome {
   readonly finishes: boolean | undefined
   /** How long requests failed, in simulated time. */
   readonly outage: Millis
+  /** The outage had not ended when the scenario did, so `outage` is a lower bound. */
+  readonly isOutageOngoing?: true
   /** The cause in a few words, for the table. */
   readonly cause?: string
 }

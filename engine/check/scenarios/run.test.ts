@@ -4,6 +4,7 @@ import { deploy } from '../cluster/deploy.ts'
 import { type ConfigInput, readConfig } from '../config/read.ts'
 import { findingText } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
+import { withoutConfirmed } from './confirmed-lints.ts'
 import { SCENARIO_NAMES, type ScenarioName } from './result.ts'
 import { runScenarios } from './run.ts'
 
@@ -78,11 +79,12 @@ function check(apps: App | readonly App[], { config = {}, scenarios = SCENARIO_N
   if (!('config' in read)) throw new Error(read.findings.map(findingText).join('\n'))
   const environment = { config: read.config, existing: [] }
   const deployed = deploy(readManifests(text, 'app.yaml').manifests, { environment, seed, hasSpareCapacity: true })
-  const { results, findings } = runScenarios(deployed, scenarios)
+  const { results, findings, confirmedLints } = runScenarios(deployed, scenarios)
   const errors = [...deployed.findings, ...findings].filter(({ severity }) => severity === 'error')
   return {
     results,
     findings,
+    confirmedLints,
     errors: errors.map(findingText),
     /** The source lines at which the errors point. */
     lines: errors.map(({ place }) => text.split('\n')[place.line - 1]!.trim()),
@@ -133,6 +135,13 @@ describe('PodDisruptionBudget', () => {
     expect(outcome('drain')).toMatchObject({ staysAvailable: true, finishes: false })
   })
 
+  test('the finding replaces the lint at the same field, and no other', () => {
+    const { findings, confirmedLints } = check({ budget: 'minAvailable: 3' }, { scenarios: ['drain'] })
+    const lint = { ...findings[0]!, object: 'PodDisruptionBudget default/web', lint: 'blocked-drain' }
+    const other = { ...lint, lint: 'latest-tag' }
+    expect(withoutConfirmed([lint, other], confirmedLints)).toEqual([other])
+  })
+
   test('another workload on the node is not blamed', () => {
     const { findings, outcome } = check([{ budget: 'minAvailable: 3' }, { name: 'api' }], { scenarios: ['drain'] })
     expect(findings.map(({ object }) => object)).toEqual(['Deployment default/web'])
@@ -171,7 +180,7 @@ describe('redundancy', () => {
     const { errors, lines, outcome } = check({ placement })
     expect(errors).toEqual([expect.stringMatching(new RegExp(`all 3 replicas run on one node .* ${field}`))])
     expect(lines).toEqual([placement])
-    expect(outcome('node-loss').staysAvailable).toBe(false)
+    expect(outcome('node-loss')).toMatchObject({ staysAvailable: false, isOutageOngoing: true })
   })
 
   test('replicas that the scheduler spreads without a rule pass', () => {
@@ -260,8 +269,8 @@ describe('room for the surge', () => {
     const { errors, lines } = check({ other: quota(3) })
     expect(errors).toEqual([expect.stringMatching(/ResourceQuota "team".*25% of 3 replicas.*exceeded quota/s)])
     expect(lines).toEqual(['pods: "3"'])
-    expect(check({ other: quota(4) }).errors).toEqual([])
-    expect(check({ other: quota(3), strategy: strategy(1) }).errors).toEqual([])
+    expect(check({ other: quota(4) }).findings).toEqual([])
+    expect(check({ other: quota(3), strategy: strategy(1) }).findings).toEqual([])
   })
 
   test('maxUnavailable: 100% takes all replicas down', () => {

@@ -4,6 +4,7 @@ import type { Deployed } from '../cluster/deploy.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Excluded, establishBaseline } from './baseline.ts'
+import { type ConfirmedLint, lintsConfirmedBy } from './confirmed-lints.ts'
 import { drain } from './drain.ts'
 import { nodeLoss, zoneLoss } from './loss.ts'
 import { reApply } from './re-apply.ts'
@@ -16,6 +17,8 @@ export interface ScenarioReport {
   readonly results: readonly ScenarioResult[]
   readonly findings: readonly Finding[]
   readonly assumptions: readonly Assumption[]
+  /** The lint findings that predict what a scenario has shown, and so need not be reported as well. */
+  readonly confirmedLints: readonly ConfirmedLint[]
 }
 
 const SCENARIOS: Readonly<Record<ScenarioName, (baseline: Baseline, onProgress: Progress) => ScenarioRun>> = {
@@ -40,6 +43,7 @@ function outcomeOf(workload: Workload, observations: readonly Observation[], exc
     staysAvailable: worstOf(observations.map(({ staysAvailable }) => staysAvailable)),
     finishes: worstOf(observations.map(({ finishes }) => finishes)),
     outage: Math.max(0, ...observations.map(({ outage }) => outage)),
+    ...(observations.some(({ isOutageOngoing }) => isOutageOngoing) && { isOutageOngoing: true }),
     ...(cause && { cause }),
   }
 }
@@ -93,7 +97,7 @@ export function runScenarios(
   names: readonly ScenarioName[],
   onProgress: Progress = () => {},
 ): ScenarioReport {
-  if (names.length === 0) return { results: [], findings: [], assumptions: [] }
+  if (names.length === 0) return { results: [], findings: [], assumptions: [], confirmedLints: [] }
   const workloads = workloadsOf(deployed.applied)
   const { baseline, excluded } = establishBaseline(deployed)
   const skipped = workloads.length === 0 ? 'there is no Deployment, StatefulSet or DaemonSet' : 'no workload is ready'
@@ -105,9 +109,13 @@ export function runScenarios(
     ...excluded.flatMap(({ workload, cause }) => (cause ? { scenario: names[0]!, workload, cause, timeline: [] } : [])),
     ...runs.flatMap(({ scenario, run }) => sightingsIn(scenario, run)),
   ]
+  const byWorkload = grouped(sightings, ({ workload }) => workload.title)
   return {
     results: runs.map(({ scenario, run }) => resultOf(scenario, run, workloads, excluded)),
-    findings: [...grouped(sightings, ({ workload, cause }) => `${workload.title} ${cause.id}`).values()].map(findingOf),
+    findings: workloads.flatMap(({ title }) =>
+      [...grouped(byWorkload.get(title) ?? [], ({ cause }) => cause.id).values()].map(findingOf),
+    ),
+    confirmedLints: sightings.flatMap(({ workload, cause }) => lintsConfirmedBy(workload, cause)),
     assumptions: names.includes('re-apply') ? autoscalerAssumptions(baseline) : [],
   }
 }

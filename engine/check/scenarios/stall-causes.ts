@@ -57,7 +57,7 @@ function quotaCause(stall: Stall): Cause | undefined {
     place: place ?? placeIn(workload, ...MAX_UNAVAILABLE),
     message: needsSurge(stall)
       ? `the rollout never finishes: ResourceQuota "${name}" has no room for the surge Pod (maxSurge), and no old Pod is removed first because ${maxUnavailableText(world, workload)}`
-      : `ResourceQuota "${name}" has no room for a replacement Pod`,
+      : `ResourceQuota "${name}" has no room for a new Pod`,
     fix: needsSurge(stall) ? `${NO_SURGE_FIX}, or raise the quota by one Pod's worth.` : 'Raise the quota.',
     notes: [`FailedCreate: ${text}`],
   }
@@ -168,7 +168,7 @@ function schedulingCause(stall: Stall): Cause | undefined {
       ...shared,
       id: `replacement: ${summary}`,
       summary: `replacement is Pending: ${summary}`,
-      message: `a replacement Pod stays Pending because ${reason}`,
+      message: `a new Pod stays Pending because ${reason}`,
       fix: `To let it start, ${fix}.`,
     }
   return {

@@ -21,18 +21,35 @@ export function timelineOf({ startedAt }: Monitor, trigger: string, entries: rea
   return all.map(({ text }, index) => `${times[index]!.padEnd(width)}  ${text}`)
 }
 
+/** Pods that change in the same way within two seconds share one entry. */
+function merged(entries: readonly Entry[]): readonly Entry[] {
+  const groups: Entry[][] = []
+  for (const entry of entries) {
+    const group = groups.find(
+      ([first]) => entry.change && first!.change === entry.change && entry.at - first!.at <= seconds(2),
+    )
+    if (group) group.push(entry)
+    else groups.push([entry])
+  }
+  return groups.map(([first, ...more]) =>
+    more.length === 0 ? first! : { ...first!, text: `${first!.text} (and ${more.length} more)` },
+  )
+}
+
 /** The first and the last entries of a long list. */
-export const abridged = (entries: readonly Entry[]): readonly Entry[] =>
-  entries.length <= MAX_ENTRIES ? entries : [...entries.slice(0, MAX_ENTRIES - 2), ...entries.slice(-2)]
+export function abridged(entries: readonly Entry[]): readonly Entry[] {
+  const all = merged(entries)
+  return all.length <= MAX_ENTRIES ? all : [...all.slice(0, MAX_ENTRIES - 2), ...all.slice(-2)]
+}
 
 function symptomText(symptom: Symptom): string {
   if (symptom.type === 'no-replica')
     return symptom.route ? `${serviceTitle(symptom.route)} has no ready endpoint left` : 'no Pod is ready'
   const { name, port } = symptom.backend
-  const requests = `its share of the requests to ${serviceTitle(symptom.route)} fails`
+  const requests = `requests to ${serviceTitle(symptom.route)} that reach it fail`
   return symptom.type === 'stopped'
-    ? `Pod ${name} has stopped listening but is still in kube-proxy's rules: ${requests}`
-    : `Pod ${name} receives traffic but does not listen on port ${port}: ${requests}`
+    ? `Pod ${name} has stopped listening but is still in kube-proxy's rules, so ${requests}`
+    : `Pod ${name} receives traffic but does not listen on port ${port}, so ${requests}`
 }
 
 const ENDINGS: Readonly<Record<Symptom['type'], string>> = {
@@ -57,5 +74,8 @@ export function outageEntries(
   const relevant = track.entries.filter(({ at, pod }) =>
     symptom.type === 'no-replica' ? at <= (outage.until ?? at) : at <= symptom.at && pod === symptom.backend.uid,
   )
-  return [...abridged(relevant), { at: symptom.at, text: symptomText(symptom) }, endEntry(monitor, outage, symptom)]
+  const symptoms = outage.symptoms
+    .filter(({ at }) => at <= symptom.at)
+    .map((one) => ({ at: one.at, text: symptomText(one) }))
+  return [...abridged(relevant), ...symptoms, endEntry(monitor, outage, symptom)]
 }

@@ -43,6 +43,7 @@ export interface Observation {
   readonly staysAvailable: boolean | undefined
   readonly finishes: boolean | undefined
   readonly outage: Millis
+  readonly isOutageOngoing?: true
   readonly problems: readonly Problem[]
   /** Explains in the table a result that is no finding. */
   readonly remark?: string
