@@ -152,11 +152,17 @@ export function readShared(text: string): Shared | Unreadable {
   return { version: 2, preset, seed, until, deeds }
 }
 
-/** Builds a shared world again by replaying it from its beginning. */
+/**
+ * Replays a shared record from its preset. A later release may need more or fewer facts for the same time span, so the recorded count
+ * only orders an action among the facts of its own instant.
+ */
 export function openShared(shared: Shared, beginning: World): History {
   let history = beginHistory(shared.preset, shared.seed, beginning)
+  let drift = 0
   for (const deed of shared.deeds) {
-    history = passTime(history, deed.at, deed.happened - history.world.happened)
+    history = passTime(history, deed.at - 1)
+    history = passTime(history, deed.at, deed.happened + drift - history.world.happened)
+    drift = history.world.happened - deed.happened
     history = doNow({ ...history, world: { ...history.world, now: deed.at } }, deed.fact)
   }
   return passTime(history, shared.until)

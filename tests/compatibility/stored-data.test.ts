@@ -31,3 +31,12 @@ test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', asy
   const printed = sortedValues(terminalOf(world, 'main').printed).map(({ text }) => text)
   expect(printed.join('')).toMatch(/pod "shop-\S+" deleted/)
 })
+
+test('a link replays although this release counts more facts than the one that wrote it', async () => {
+  const [, link] = entriesOf('share-links-1.json')[0]!
+  const shared = readShared((await linkedIn(String(link)))!) as Shared
+  const fewer = shared.deeds.map((deed, index) => ({ ...deed, happened: deed.happened - 20 * (index + 1) }))
+  const podsAfter = (record: Shared) =>
+    clusterFrom(openShared(record, presetWorld(record.preset, record.seed)!).world).run('kubectl get pods').out
+  expect(podsAfter({ ...shared, deeds: fewer })).toBe(podsAfter(shared))
+})
