@@ -179,7 +179,9 @@ export function bindingFailed(slice: Scheduler, key: Key, says: string, view: Vi
   if (snapshot === slice.snapshot) return [slice, []]
   const freed = { ...slice, snapshot }
   if (!pod || pod.spec.nodeName) return [freed, []]
-  const known = wake(freed, { of: 'AssignedPod', change: 'Delete', before: pod }, view)
+  const woken = wake(freed, { of: 'AssignedPod', change: 'Delete', before: pod }, view)
+  // The ordinal is part of the key in the queue. Pods that fail at the same instant must not share one.
+  const known = { ...woken, queue: { ...woken.queue, lastOrdinal: woken.queue.lastOrdinal + 1 } }
   return fail(
     known,
     returning(pod, key, known, view),

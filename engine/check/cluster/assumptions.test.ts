@@ -171,6 +171,11 @@ describe('what the checker cannot know is an assumption', () => {
     expect(result.readyAfter).toBeGreaterThan(0)
   })
 
+  test('replicas that race to provision one shared claim are all scheduled', () => {
+    const shared = claim('').replace('ReadWriteOnce', 'ReadWriteMany')
+    expect(checkDocuments([shared, mounting('persistentVolumeClaim: {claimName: data}', 4)]).findings).toEqual([])
+  })
+
   test('modelled images on ordinary nodes need no assumption', () => {
     expect(checkDocuments([deployment({ image: 'nginx:1.27' }), service()]).assumptions).toEqual([])
   })
