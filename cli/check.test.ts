@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { deployment, service } from '../tests/check-fixtures.ts'
 import { check } from './check.ts'
-import { parseFlags, UsageProblem } from './command.ts'
+import { parseFlags, UsageError } from './command.ts'
 
 let folder = ''
 
@@ -82,9 +82,9 @@ describe('exit codes', () => {
 
 describe('usage errors', () => {
   test.each([
-    [['--nodes', '0'], '--nodes wants a whole number from 1 to 5000, not "0"'],
+    [['--nodes', '0'], '--nodes must be an integer from 1 to 5000, not "0"'],
     [['--timeout', 'soon'], '--timeout must be a duration'],
-    [['--runs', 'many'], '--runs wants a whole number'],
+    [['--runs', 'many'], '--runs must be an integer'],
     [['--scenarios', 'drian'], 'Did you mean "drain"?'],
     [['--scenarios', 'all', '--static'], '--static turns off'],
     [['--lint', 'tidy'], 'there is no lint "tidy"'],
@@ -94,7 +94,7 @@ describe('usage errors', () => {
     [['/no/such/file'], 'there is no file or folder'],
   ])('%j', async (flags, message) => {
     const result = checkFolder({ 'web.yaml': NGINX }, ...flags)
-    await expect(result).rejects.toThrow(UsageProblem)
+    await expect(result).rejects.toThrow(UsageError)
     await expect(result).rejects.toThrow(message)
   })
 

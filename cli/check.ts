@@ -2,7 +2,6 @@
 import { DEFAULT_CONFIG } from '../engine/check/config/config.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
-import { seedOf } from './begin.ts'
 import { loadConfig } from './check/config.ts'
 import { diskFiles, manifestFiles, readStandardInput } from './check/files.ts'
 import { CHECK_FLAGS, nodeCountOf, runsOf, scenariosOf, timeoutOf } from './check/flags.ts'
@@ -18,13 +17,14 @@ import {
   writeReports,
 } from './check/report/index.ts'
 import { loadEnvironment, type RunOptions, runCheckCommand } from './check/run.ts'
-import { EXIT, type Given, type Subcommand, UsageProblem } from './command.ts'
+import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
-async function runEach(given: Given, paths: readonly string[]): Promise<number> {
-  const [runs, checks] = [runsOf(given), manifestFiles(given.args)]
-  const { environment } = loadEnvironment(await loadConfig(given.args, given.text('config')), nodeCountOf(given))
-  const options = { seed: seedOf(given), environment, ...(runs !== undefined && { runs }) }
+async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
+  const [runs, checks] = [runsOf(args), manifestFiles(args.positionals)]
+  const { environment } = loadEnvironment(await loadConfig(args.positionals, args.text('config')), nodeCountOf(args))
+  const options = { seed: seedOf(args), environment, ...(runs !== undefined && { runs }) }
   const rows = manifestFiles(paths).map(
     (other) =>
       [
@@ -34,47 +34,47 @@ async function runEach(given: Given, paths: readonly string[]): Promise<number> 
   )
   process.stdout.write(tableText(rows))
   const verdicts = rows.flatMap(([, results]) => results.map(({ is }) => is))
-  if (verdicts.length === 0) throw new UsageProblem(`--each: there is no Check in ${given.args.join(', ')}`)
-  if (verdicts.includes('broken')) return EXIT.found
-  return verdicts.every((verdict) => verdict === 'held') ? EXIT.good : EXIT.inconclusive
+  if (verdicts.length === 0) throw new UsageError(`--each: there is no Check in ${args.positionals.join(', ')}`)
+  if (verdicts.includes('broken')) return EXIT.failed
+  return verdicts.every((verdict) => verdict === 'held') ? EXIT.ok : EXIT.inconclusive
 }
 
-async function optionsOf(given: Given): Promise<RunOptions> {
+async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
   const flags = {
-    paths: given.args,
-    exclude: given.list('exclude'),
-    values: given.list('values').flatMap((files) => files.split(',')),
-    set: given.list('set'),
-    namespace: given.text('namespace'),
-    seed: seedOf(given),
-    timeout: timeoutOf(given),
-    nodeCount: nodeCountOf(given),
-    runs: runsOf(given),
-    lints: choiceOf(given),
-    scenarios: scenariosOf(given),
-    isStatic: given.isOn('static'),
-    forbidsAssumptions: given.isOn('no-assumptions'),
-    page: given.text('page')!,
+    paths: args.positionals,
+    exclude: args.list('exclude'),
+    values: args.list('values').flatMap((files) => files.split(',')),
+    set: args.list('set'),
+    namespace: args.text('namespace'),
+    seed: seedOf(args),
+    timeout: timeoutOf(args),
+    nodeCount: nodeCountOf(args),
+    runs: runsOf(args),
+    lints: choiceOf(args),
+    scenarios: scenariosOf(args),
+    isStatic: args.isSet('static'),
+    forbidsAssumptions: args.isSet('no-assumptions'),
+    page: args.text('page')!,
   }
-  const config = await loadConfig(given.args, given.text('config'))
-  if (given.args.length === 0 && config === DEFAULT_CONFIG)
-    throw new UsageProblem('name the files or folders to check, for example: kubefold check .')
-  return { ...flags, config, stdin: readStandardInput(given.args) }
+  const config = await loadConfig(args.positionals, args.text('config'))
+  if (args.positionals.length === 0 && config === DEFAULT_CONFIG)
+    throw new UsageError('name the files or folders to check, for example: kubefold check .')
+  return { ...flags, config, stdin: readStandardInput(args.positionals) }
 }
 
-async function run(given: Given): Promise<number> {
-  if (given.isOn('list-lints')) {
+async function run(args: ParsedArgs): Promise<number> {
+  if (args.isSet('list-lints')) {
     console.log(listOfLints())
-    return EXIT.good
+    return EXIT.ok
   }
-  const each = given.text('each')
-  if (each) return runEach(given, each.split(','))
-  const files = reportFiles(given.text('report'))
-  const options = await optionsOf(given)
+  const each = args.text('each')
+  if (each) return runEach(args, each.split(','))
+  const files = reportFiles(args.text('report'))
+  const options = await optionsOf(args)
   const report = await runCheckCommand(options)
-  const exit = exitCodeOf(report, { strict: given.isOn('strict'), allowInconclusive: given.isOn('allow-inconclusive') })
-  const isJson = given.isOn('json')
-  const style = { exit, verbose: given.isOn('verbose'), readSource: sourceReader(options.stdin) }
+  const exit = exitCodeOf(report, { strict: args.isSet('strict'), allowInconclusive: args.isSet('allow-inconclusive') })
+  const isJson = args.isSet('json')
+  const style = { exit, verbose: args.isSet('verbose'), readSource: sourceReader(options.stdin) }
   console.log(isJson ? reportJsonText(report, exit) : reportText(report, style))
   if (process.env.GITHUB_ACTIONS === 'true' && !isJson) console.log(annotations(report).join('\n'))
   writeReports(files, report, exit)
@@ -84,9 +84,9 @@ async function run(given: Given): Promise<number> {
 export const check: Subcommand = {
   name: 'check',
   usage: 'PATH… [flags]',
-  about: ABOUT,
+  summary: ABOUT,
   details: DETAILS,
   flags: CHECK_FLAGS,
-  takes: Number.POSITIVE_INFINITY,
+  maxPositionals: Number.POSITIVE_INFINITY,
   run,
 }

@@ -1,118 +1,144 @@
-/**
- * What a subcommand of `kubefold` is: a name, what it is for, its flags as a table, and what it does. Parsing, `--help` and the errors
- * about flags are the same for all and follow from the table.
- */
+/** The definition of a subcommand. Argument parsing, `--help`, usage errors and shell completion are all derived from its flag table. */
 import { parseArgs } from 'node:util'
+import { unknownName } from './suggest.ts'
+
+/** What a shell offers for an argument: file names, folder names, or a fixed list. */
+export type Completion = 'file' | 'folder' | readonly string[]
 
 export interface Flag {
-  /** Absent: the flag is on or off. */
+  /** The placeholder of the value in `--help`. A flag without one is a boolean. */
   readonly value?: string
   readonly default?: string
   /** The flag may be given several times. */
   readonly isRepeatable?: true
+  /** The value is a comma-separated list. */
+  readonly isList?: true
+  readonly completion?: Completion
   readonly help: string
 }
 
-export interface Given {
-  readonly args: readonly string[]
+export interface ParsedArgs {
+  readonly positionals: readonly string[]
   /** The value of a flag, or its default, or undefined. */
   readonly text: (flag: string) => string | undefined
   /** All values of a repeatable flag. */
   readonly list: (flag: string) => readonly string[]
-  readonly isOn: (flag: string) => boolean
-  /** A number within limits; a usage problem if it is none. */
-  readonly number: (flag: string, limits: Limits) => number
+  readonly isSet: (flag: string) => boolean
+  /** Throws a `UsageError` unless the value is a number in the range. */
+  readonly number: (flag: string, range: NumberRange) => number
 }
 
-export interface Limits {
-  readonly least: number
-  readonly most?: number
-  readonly whole?: boolean
+export interface NumberRange {
+  readonly min: number
+  readonly max?: number
+  /** Default: true. */
+  readonly isInteger?: boolean
 }
 
 export interface Subcommand {
   readonly name: string
-  /** `DIR… [flags]` */
+  /** The synopsis after the name, such as `PATH… [flags]`. */
   readonly usage: string
-  readonly about: string
-  /** More lines for `--help`. */
+  readonly summary: string
+  /** Further paragraphs for `--help`. */
   readonly details?: string
   readonly flags: Readonly<Record<string, Flag>>
-  /** The most arguments beside flags; none when absent. */
-  readonly takes?: number
-  /** Ends with the exit code. */
-  readonly run: (given: Given) => Promise<number> | number
+  /** Default: 0. */
+  readonly maxPositionals?: number
+  /** What a shell offers for positional arguments. */
+  readonly completion?: Completion
+  /** Returns the exit code. */
+  readonly run: (args: ParsedArgs) => Promise<number> | number
 }
 
-/** How the command ends; what check promises about them is in its own help. */
-export const EXIT = { good: 0, found: 1, usage: 2, internal: 3, inconclusive: 4 } as const
+/** Exit codes. `kubefold check --help` documents them. */
+export const EXIT = { ok: 0, failed: 1, usage: 2, internal: 3, inconclusive: 4 } as const
 
-/** The command line, or something it names, cannot be used as it is. */
-export class UsageProblem extends Error {}
+/** The command line, or a file that it names, is invalid. Printed without a stack trace; the exit code is 2. */
+export class UsageError extends Error {}
 
-const flagLine = ([name, { value, default: usual, help }]: readonly [string, Flag]): readonly [string, string] => [
-  `--${name}${value ? ` ${value}` : ''}`,
-  usual ? `${help} [${usual}]` : help,
+/** The flags of a command, including `--help`. */
+export const flagsOf = (command: Subcommand): Readonly<Record<string, Flag>> => ({
+  ...command.flags,
+  help: { help: 'Show this help.' },
+})
+
+const flagRow = ([name, flag]: readonly [string, Flag]): readonly [string, string] => [
+  `--${name}${flag.value ? ` ${flag.value}` : ''}`,
+  flag.default ? `${flag.help} [default: ${flag.default}]` : flag.help,
 ]
 
-/** Two columns, the first as wide as it must be. */
+/** Formats rows as two aligned, indented columns. */
 export function columns(rows: readonly (readonly [string, string])[]): string {
   const width = Math.max(...rows.map(([left]) => left.length))
   return rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`).join('\n')
 }
 
-export function helpOf({ name, usage, about, details, flags }: Subcommand): string {
-  const rows = [...Object.entries(flags).map(flagLine), ['--help', 'This text.'] as const]
-  return [`Usage: kubefold ${name} ${usage}`, about, ...(details ? [details] : []), columns(rows)].join('\n\n')
+export function helpText(command: Subcommand): string {
+  const { name, usage, summary, details } = command
+  const flags = `Flags:\n${columns(Object.entries(flagsOf(command)).map(flagRow))}`
+  return [`Usage: kubefold ${name} ${usage}`, summary, ...(details ? [details] : []), flags].join('\n\n')
 }
 
-type Values = Readonly<Record<string, string | readonly string[] | boolean | undefined>>
-
-function numberOf(
-  values: Values,
-  flag: string,
-  { least, most = Number.MAX_SAFE_INTEGER, whole = true }: Limits,
-): number {
-  const text = String(values[flag])
+function parseNumber(flag: string, text: string, range: NumberRange): number {
+  const { min, max = Number.MAX_SAFE_INTEGER, isInteger = true } = range
   const number = text.trim() === '' ? Number.NaN : Number(text)
-  if (number >= least && number <= most && (!whole || Number.isInteger(number))) return number
-  const range = most === Number.MAX_SAFE_INTEGER ? `of at least ${least}` : `from ${least} to ${most}`
-  throw new UsageProblem(`--${flag} wants a ${whole ? 'whole ' : ''}number ${range}, not "${text}"`)
+  if (number >= min && number <= max && (!isInteger || Number.isInteger(number))) return number
+  const limits = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`
+  throw new UsageError(`--${flag} must be ${isInteger ? 'an integer' : 'a number'} ${limits}, not "${text}"`)
 }
 
-export function parseFlags(command: Subcommand, argv: readonly string[]): Given {
-  const options = Object.fromEntries(
-    Object.entries({ ...command.flags, help: { help: '' } as Flag }).map(([name, flag]) => [
-      name,
-      flag.value
-        ? {
-            type: 'string' as const,
-            multiple: flag.isRepeatable ?? false,
-            ...(flag.default !== undefined && { default: flag.default }),
-          }
-        : { type: 'boolean' as const },
-    ]),
-  )
-  const { values: found, positionals } = parsed(argv, options)
-  const values = found as Values
-  const { takes = 0 } = command
-  if (!values.help && positionals.length > takes)
-    throw new UsageProblem(
-      `"${positionals[takes]}" is one argument too many; flags are written as --${positionals[takes]}`,
-    )
-  return {
-    args: positionals,
-    text: (flag) => values[flag] as string | undefined,
-    list: (flag) => (values[flag] as readonly string[] | undefined) ?? [],
-    isOn: (flag) => values[flag] === true,
-    number: (flag, limits) => numberOf(values, flag, limits),
+interface FlagToken {
+  readonly name: string
+  readonly rawName: string
+  readonly value?: string | undefined
+  readonly inlineValue?: boolean | undefined
+}
+
+function unknownFlag(typed: string, flags: Readonly<Record<string, Flag>>): UsageError {
+  const names = Object.keys(flags).map((name) => `--${name}`)
+  return new UsageError(unknownName('flag', typed, names, { shouldList: false }))
+}
+
+/** `word` is the whole argument, which for `-json` is more than the token. */
+function validateFlag(token: FlagToken, word: string, flags: Readonly<Record<string, Flag>>): void {
+  const { name, rawName, value, inlineValue } = token
+  const flag = Object.hasOwn(flags, name) ? flags[name] : undefined
+  if (!flag) throw unknownFlag(word.replace(/=.*/s, ''), flags)
+  if (!flag.value) {
+    if (value !== undefined) throw new UsageError(`${rawName} does not take a value`)
+    return
   }
+  if (value === undefined) throw new UsageError(`${rawName} needs a value: ${rawName} ${flag.value}`)
+  if (!inlineValue && /^-./.test(value))
+    throw new UsageError(`${rawName} needs a value. If "${value}" is the value, write ${rawName}=${value}`)
 }
 
-function parsed(argv: readonly string[], options: NonNullable<Parameters<typeof parseArgs>[0]>['options']) {
-  try {
-    return parseArgs({ args: [...argv], options: options!, allowPositionals: true, strict: true })
-  } catch (error) {
-    throw new UsageProblem((error as Error).message.replace(/\. To specify a positional.*$/s, ''))
+function validatePositionals({ flags, maxPositionals = 0 }: Subcommand, positionals: readonly string[]): void {
+  const extra = positionals[maxPositionals]
+  if (extra === undefined) return
+  const hint = Object.hasOwn(flags, extra) ? `. Did you mean "--${extra}"?` : ''
+  throw new UsageError(`unexpected argument "${extra}"${hint}`)
+}
+
+const optionOf = (name: string, flag: Flag) =>
+  flag.value
+    ? { type: 'string' as const, multiple: flag.isRepeatable ?? false }
+    : { type: 'boolean' as const, ...(name === 'help' && { short: 'h' }) }
+
+export function parseFlags(command: Subcommand, argv: readonly string[]): ParsedArgs {
+  const flags = flagsOf(command)
+  const options = Object.fromEntries(Object.entries(flags).map(([name, flag]) => [name, optionOf(name, flag)]))
+  // Not strict: Node's own errors differ between versions and suggest nothing.
+  const { values, positionals, tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true })
+  for (const token of tokens) if (token.kind === 'option') validateFlag(token, argv[token.index]!, flags)
+  if (!values.help) validatePositionals(command, positionals)
+  const text = (flag: string): string | undefined => (values[flag] as string | undefined) ?? flags[flag]?.default
+  return {
+    positionals,
+    text,
+    list: (flag) => (values[flag] as readonly string[] | undefined) ?? [],
+    isSet: (flag) => values[flag] === true,
+    number: (flag, range) => parseNumber(flag, text(flag) ?? '', range),
   }
 }

@@ -6,11 +6,11 @@ import { calmIn, deedsIn, sceneOf } from '../engine/check/arbitraries.ts'
 import { PROPERTIES } from '../engine/check/cluster-properties.ts'
 import { type Property, sentenceOf } from '../engine/check/property.ts'
 import { type SearchReport, search } from '../engine/check/search.ts'
-import { PAGE_FLAG, presetNamed, seedOf, WORLD_FLAGS } from './begin.ts'
-import { EXIT, type Given, type Subcommand, UsageProblem } from './command.ts'
+import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { beginning, DEPLOYMENTS, sharedRun } from './explore/beginning.ts'
 import { type Exploration, explorationJson, explorationText } from './explore/report.ts'
 import { startProgress } from './progress.ts'
+import { PAGE_FLAG, presetOf, seedOf, WORLD_FLAGS } from './world-flags.ts'
 
 const MOST_RUNS = 10_000_000
 
@@ -18,25 +18,25 @@ const MOST_RUNS = 10_000_000
 const WORLDS = 4
 
 /** The properties that are meant; what has only to be seen sometimes is always looked out for. */
-function propertiesFor(given: Given): readonly Property[] {
-  const only = given.text('only')?.toLowerCase()
+function propertiesFor(args: ParsedArgs): readonly Property[] {
+  const only = args.text('only')?.toLowerCase()
   if (only === undefined) return PROPERTIES
   const meant = PROPERTIES.filter(
     (property) => !('sometimes' in property) && sentenceOf(property).toLowerCase().includes(only),
   )
   if (meant.length > 0) return [...meant, ...PROPERTIES.filter((property) => 'sometimes' in property)]
-  throw new UsageProblem(`no property's sentence contains "${only}"; --list prints them all`)
+  throw new UsageError(`no property's sentence contains "${only}"; --list prints them all`)
 }
 
-function list(given: Given): number {
+function list(args: ParsedArgs): number {
   const rows = PROPERTIES.map((property) => ({
     kind: kindOf(property),
     sentence: sentenceOf(property),
     because: property.because,
   }))
-  if (given.isOn('json')) console.log(JSON.stringify(rows, null, 2))
+  if (args.isSet('json')) console.log(JSON.stringify(rows, null, 2))
   else for (const { kind, sentence, because } of rows) console.log(`${kind}: ${sentence}\n    because ${because}`)
-  return EXIT.good
+  return EXIT.ok
 }
 
 const kindOf = (property: Property): string =>
@@ -48,8 +48,8 @@ const kindOf = (property: Property): string =>
         ? 'eventually'
         : 'sometimes'
 
-function runSearch(given: Given, properties: readonly Property[]): SearchReport {
-  const [preset, runs] = [presetNamed(given), given.number('runs', { least: 1, most: MOST_RUNS })]
+function runSearch(args: ParsedArgs, properties: readonly Property[]): SearchReport {
+  const [preset, runs] = [presetOf(args), args.number('runs', { min: 1, max: MOST_RUNS })]
   const begin = (seed: number) => beginning(preset, seed).world
   const scene = sceneOf(begin(0), DEPLOYMENTS)
   const progress = startProgress()
@@ -60,9 +60,9 @@ function runSearch(given: Given, properties: readonly Property[]): SearchReport 
     calm: calmIn(scene),
     worlds: WORLDS,
     runs,
-    seed: seedOf(given),
+    seed: seedOf(args),
     onRun: (done) =>
-      progress.note(() =>
+      progress.update(() =>
         done <= runs ? `${done} of ${runs} runs…` : `a violation is being made smaller: ${done} runs…`,
       ),
   })
@@ -70,34 +70,34 @@ function runSearch(given: Given, properties: readonly Property[]): SearchReport 
   return report
 }
 
-async function run(given: Given): Promise<number> {
-  if (given.isOn('list')) return list(given)
-  const properties = propertiesFor(given)
+async function run(args: ParsedArgs): Promise<number> {
+  if (args.isSet('list')) return list(args)
+  const properties = propertiesFor(args)
   const begun = performance.now()
-  const report = runSearch(given, properties)
+  const report = runSearch(args, properties)
   const exploration: Exploration = {
     report,
     properties,
     seconds: (performance.now() - begun) / 1000,
-    preset: presetNamed(given),
-    seed: seedOf(given),
-    runs: given.number('runs', { least: 1, most: MOST_RUNS }),
-    only: given.text('only'),
-    page: given.text('page')!,
-    shared: report.found && sharedRun(presetNamed(given), report.found),
+    preset: presetOf(args),
+    seed: seedOf(args),
+    runs: args.number('runs', { min: 1, max: MOST_RUNS }),
+    only: args.text('only'),
+    page: args.text('page')!,
+    shared: report.found && sharedRun(presetOf(args), report.found),
   }
   console.log(
-    given.isOn('json')
+    args.isSet('json')
       ? JSON.stringify(await explorationJson(exploration), null, 2)
       : await explorationText(exploration),
   )
-  return report.found ? EXIT.found : EXIT.good
+  return report.found ? EXIT.failed : EXIT.ok
 }
 
 export const explore: Subcommand = {
   name: 'explore',
   usage: '[flags]',
-  about: 'Searches for a run in which a property of the cluster does not hold, and makes what it finds small.',
+  summary: 'Searches for a run in which a property of the cluster does not hold, and makes what it finds small.',
   details: 'Exit codes: 0 nothing was found; 1 a violation was found; 2 the command line is wrong; 3 kubefold failed.',
   flags: {
     runs: { value: 'N', default: '300', help: 'How many runs, unless something is found before.' },

@@ -8,7 +8,7 @@ import { loadSources } from '../engine/check/sources/discover.ts'
 import { CONFIG_FILES, findConfig } from './check/config.ts'
 import { diskFiles } from './check/files.ts'
 import { counted } from './check/report/wording.ts'
-import { EXIT, type Given, type Subcommand, UsageProblem } from './command.ts'
+import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 
 function surveyFolder(folder: string): Survey {
   const survey = surveyApplications(loadSources(diskFiles, { paths: [folder] }).applications)
@@ -24,25 +24,25 @@ function targetIn(folder: string, isForced: boolean): string {
   const cause = isHere
     ? 'already exists. Use --force to overwrite it'
     : 'already applies to this folder. Use --force to write another'
-  throw new UsageProblem(`${existing} ${cause}, or --stdout to print the new one.`)
+  throw new UsageError(`${existing} ${cause}, or --stdout to print the new one.`)
 }
 
 function write(file: string, text: string): void {
   try {
     writeFileSync(file, text)
   } catch (error) {
-    throw new UsageProblem(`cannot write "${file}": ${(error as Error).message}`)
+    throw new UsageError(`cannot write "${file}": ${(error as Error).message}`)
   }
 }
 
-function run(given: Given): number {
-  const [folder = '.'] = given.args
-  if (!diskFiles.stat(folder)?.isFolder) throw new UsageProblem(`"${folder}" is not a folder`)
-  if (given.isOn('stdout')) {
+function run(args: ParsedArgs): number {
+  const [folder = '.'] = args.positionals
+  if (!diskFiles.stat(folder)?.isFolder) throw new UsageError(`"${folder}" is not a folder`)
+  if (args.isSet('stdout')) {
     console.log(configTemplate(surveyFolder(folder)).trimEnd())
-    return EXIT.good
+    return EXIT.ok
   }
-  const file = targetIn(folder, given.isOn('force'))
+  const file = targetIn(folder, args.isSet('force'))
   const survey = surveyFolder(folder)
   write(file, configTemplate(survey))
   const found = [
@@ -55,19 +55,19 @@ function run(given: Given): number {
   console.log(
     `Its entries are commented out. Correct and enable those that you know, then run: kubefold check ${folder}`,
   )
-  return EXIT.good
+  return EXIT.ok
 }
 
 export const init: Subcommand = {
   name: 'init',
   usage: '[DIR] [flags]',
-  about: 'Writes a kubefold.yaml for the manifests in DIR (default: the current folder).',
+  summary: 'Writes a kubefold.yaml for the manifests in DIR (default: the current folder).',
   details: `The file lists the applications, the images that run as stand-ins, the inferred nodes and the objects that are assumed to exist.
 Its entries are commented out, so \`kubefold check\` gives the same result until you enable some.`,
   flags: {
     force: { help: 'Overwrite an existing kubefold.yaml.' },
     stdout: { help: 'Print the file instead of writing it.' },
   },
-  takes: 1,
+  maxPositionals: 1,
   run,
 }

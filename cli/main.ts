@@ -1,7 +1,7 @@
 /**
  * The `kubefold` command: a cluster to check manifests in, to search for bugs, to point a real kubectl at, or to sit down in front of.
  */
-import { columns, EXIT, helpOf, parseFlags, type Subcommand, UsageProblem } from './command.ts'
+import { columns, EXIT, helpText, parseFlags, type Subcommand, UsageError } from './command.ts'
 import { tuneV8 } from './tune-v8.ts'
 
 /** Loaded one at a time, because most of the work of starting is loading. */
@@ -39,12 +39,12 @@ const usage = (): string =>
 async function runSubcommand(name: string, argv: readonly string[]): Promise<number> {
   const command = await SUBCOMMANDS[name]![1]()
   try {
-    const given = parseFlags(command, argv)
-    if (!given.isOn('help')) return await command.run(given)
-    console.log(helpOf(command))
-    return EXIT.good
+    const args = parseFlags(command, argv)
+    if (!args.isSet('help')) return await command.run(args)
+    console.log(helpText(command))
+    return EXIT.ok
   } catch (error) {
-    if (!(error instanceof UsageProblem)) throw error
+    if (!(error instanceof UsageError)) throw error
     console.error(`kubefold ${name}: ${error.message}\nRun \`kubefold ${name} --help\` to see what it takes.`)
     return EXIT.usage
   }
@@ -53,7 +53,7 @@ async function runSubcommand(name: string, argv: readonly string[]): Promise<num
 async function main([name, ...argv]: readonly string[]): Promise<number> {
   if (name === undefined || name === 'help' || name === '--help' || name === '-h') {
     console.log(usage())
-    return name === undefined ? EXIT.usage : EXIT.good
+    return name === undefined ? EXIT.usage : EXIT.ok
   }
   if (Object.hasOwn(SUBCOMMANDS, name)) return runSubcommand(name, argv)
   console.error(`kubefold: there is no command "${name}". There are: ${Object.keys(SUBCOMMANDS).join(', ')}.`)
@@ -63,7 +63,7 @@ async function main([name, ...argv]: readonly string[]): Promise<number> {
 /** Whoever reads what is printed may have enough of it, as `head` has: that ends this program too, and is no mistake. */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error
-  process.exit(EXIT.good)
+  process.exit(EXIT.ok)
 })
 
 tuneV8()

@@ -1,32 +1,34 @@
-/** Tells on standard error what takes longer than two seconds, and how far it is; nothing is said about what is quick. */
+/** Reports the progress of a slow operation on standard error. An operation that ends within two seconds prints nothing. */
 
-const SILENT_FOR = 2000
-const SAY_EVERY = 1000
-/** Lines that stay are written less often. */
-const WRITE_EVERY = 5000
+const INITIAL_DELAY_MS = 2000
+const TERMINAL_INTERVAL_MS = 1000
+/** A log keeps every line, so it is updated less often than a terminal. */
+const LOG_INTERVAL_MS = 5000
+
+const CLEAR_LINE = '\r\u001b[K'
 
 export interface Progress {
-  /** Where it stands. May be called often. */
-  readonly note: (text: () => string) => void
-  /** It is over: the line that was being rewritten is cleared. */
+  /** Cheap to call often: `text` is only evaluated when an update is due. */
+  readonly update: (text: () => string) => void
+  /** Clears the progress line from the terminal. */
   readonly end: () => void
 }
 
 export function startProgress(): Progress {
   const { stderr } = process
-  const every = stderr.isTTY ? SAY_EVERY : WRITE_EVERY
-  let saidAt = performance.now() + SILENT_FOR - every
+  const interval = stderr.isTTY ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS
+  let lastUpdate = performance.now() + INITIAL_DELAY_MS - interval
   let isShown = false
   return {
-    note: (text) => {
+    update: (text) => {
       const now = performance.now()
-      if (now - saidAt < every) return
-      saidAt = now
+      if (now - lastUpdate < interval) return
+      lastUpdate = now
       isShown = stderr.isTTY
-      stderr.write(stderr.isTTY ? `\r\u001b[K${text()}` : `${text()}\n`)
+      stderr.write(stderr.isTTY ? `${CLEAR_LINE}${text()}` : `${text()}\n`)
     },
     end: () => {
-      if (isShown) stderr.write('\r\u001b[K')
+      if (isShown) stderr.write(CLEAR_LINE)
     },
   }
 }

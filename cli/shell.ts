@@ -3,14 +3,14 @@
  * as fast as the machine can, and its transcript printed.
  */
 import { readFileSync } from 'node:fs'
-import { beginWorld, presetNamed, WORLD_FLAGS } from './begin.ts'
-import { type Given, type Subcommand, UsageProblem } from './command.ts'
+import { type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { bringDescriptions } from './descriptions.ts'
 import { bringInternet } from './internet.ts'
 import { liveWorld } from './live-world.ts'
 import { playScript } from './shell/play-script.ts'
 import { readScript } from './shell/script.ts'
 import { sitDown } from './shell/sit-down.ts'
+import { createWorld, presetOf, WORLD_FLAGS } from './world-flags.ts'
 
 const STDIN = 0
 
@@ -18,14 +18,14 @@ function scriptText(path: string | undefined): string {
   try {
     return readFileSync(path ?? STDIN, 'utf8')
   } catch (error) {
-    throw new UsageProblem(`the script cannot be read: ${(error as Error).message}`)
+    throw new UsageError(`the script cannot be read: ${(error as Error).message}`)
   }
 }
 
-async function atTheTerminal(given: Given, speed: number): Promise<number> {
-  const world = beginWorld(given)
+async function atTheTerminal(args: ParsedArgs, speed: number): Promise<number> {
+  const world = createWorld(args)
   process.stdout.write(
-    `A cluster of ${world.machines.size} (preset ${presetNamed(given)}). Try \`kubectl get nodes\`, \`ls\`, \`help\`; leave with ctrl-D.\n`,
+    `A cluster of ${world.machines.size} (preset ${presetOf(args)}). Try \`kubectl get nodes\`, \`ls\`, \`help\`; leave with ctrl-D.\n`,
   )
   const live = liveWorld(world, speed)
   try {
@@ -35,20 +35,20 @@ async function atTheTerminal(given: Given, speed: number): Promise<number> {
   }
 }
 
-async function run(given: Given): Promise<number> {
+async function run(args: ParsedArgs): Promise<number> {
   bringDescriptions()
   bringInternet()
-  const speed = given.number('speed', { least: 0.01, most: 1000, whole: false })
-  const [path] = given.args
-  if (path === undefined && process.stdin.isTTY) return atTheTerminal(given, speed)
+  const speed = args.number('speed', { min: 0.01, max: 1000, isInteger: false })
+  const [path] = args.positionals
+  if (path === undefined && process.stdin.isTTY) return atTheTerminal(args, speed)
   const steps = readScript(scriptText(path))
-  return playScript(beginWorld(given), steps, (text) => void process.stdout.write(text)).code
+  return playScript(createWorld(args), steps, (text) => void process.stdout.write(text)).code
 }
 
 export const shell: Subcommand = {
   name: 'shell',
   usage: '[SCRIPT] [flags]',
-  about:
+  summary:
     'A terminal in front of a cluster. With a script (a file, or standard input), plays it and prints the transcript.',
   details: `A line of a script is typed. These are not:
   +30s     time passes
@@ -63,6 +63,6 @@ A transcript that this prints is itself a script, and gives the transcript of to
     },
     ...WORLD_FLAGS,
   },
-  takes: 1,
+  maxPositionals: 1,
   run,
 }

@@ -51,7 +51,7 @@ function runOne(manifest: Manifest, documents: readonly Manifest[], flags: Check
       lints,
       ...(environment && { environment }),
       ...(runs !== undefined && { runs }),
-      onRun: (done, of) => progress.note(() => `${file}: ${done <= of ? `run ${done} of ${of}` : 'shrinking'}…`),
+      onRun: (done, of) => progress.update(() => `${file}: ${done <= of ? `run ${done} of ${of}` : 'shrinking'}…`),
     })
   } finally {
     progress.end()

@@ -9,7 +9,7 @@ import { readConfig } from '../../engine/check/config/read.ts'
 import { configSchema } from '../../engine/check/config/schema.ts'
 import { withFieldTables } from '../../engine/check/schema/field-table.ts'
 import { jsonSchemaOf, jsonSchemaText } from '../../engine/check/schema/json-schema.ts'
-import { UsageProblem } from '../command.ts'
+import { UsageError } from '../command.ts'
 import { loadConfig } from './config.ts'
 
 function folderWith(files: Readonly<Record<string, string>>): string {
@@ -46,7 +46,7 @@ describe('loadConfig', () => {
 
   test('reports an invalid or missing file as a usage problem', async () => {
     const root = folderWith({ 'kubefold.yaml': 'kind: Config\nsources: [gone]' })
-    await expect(loadConfig([root])).rejects.toThrow(UsageProblem)
+    await expect(loadConfig([root])).rejects.toThrow(UsageError)
     await expect(loadConfig([root])).rejects.toThrow(
       /kubefold\.yaml:2:11: error: sources\[0\]\.path: .* does not exist/,
     )

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { type Config, DEFAULT_CONFIG } from '../../engine/check/config/config.ts'
 import { decodeText } from '../../engine/check/sources/text.ts'
-import { UsageProblem } from '../command.ts'
+import { UsageError } from '../command.ts'
 import { wantsColor } from './report/style.ts'
 import { findingsText } from './report/text.ts'
 
@@ -20,7 +20,7 @@ export function findConfig(paths: readonly string[]): string | undefined {
   const found = (paths.length > 0 ? paths : ['.']).flatMap((path) => nearestConfig(resolve(path)) ?? [])
   const files = [...new Set(found)].map((file) => relative('.', file))
   if (files.length <= 1) return files[0]
-  throw new UsageProblem(
+  throw new UsageError(
     `the paths have different Configs (${files.join(', ')}). Check them separately, or choose one with --config.`,
   )
 }
@@ -31,7 +31,7 @@ function readBytes(file: string): Uint8Array {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     const cause = code === 'ENOENT' ? 'it does not exist' : code === 'EISDIR' ? 'it is a folder' : message
-    throw new UsageProblem(`cannot read the Config "${file}": ${cause}`)
+    throw new UsageError(`cannot read the Config "${file}": ${cause}`)
   }
 }
 
@@ -40,11 +40,11 @@ export async function loadConfig(paths: readonly string[], explicitFile?: string
   const file = explicitFile ?? findConfig(paths)
   if (file === undefined) return DEFAULT_CONFIG
   const text = decodeText(readBytes(file))
-  if (text === undefined) throw new UsageProblem(`cannot read the Config "${file}": it is not a text file`)
+  if (text === undefined) throw new UsageError(`cannot read the Config "${file}": it is not a text file`)
   // zod is slow to load, so only runs that have a Config pay for it.
   const { readConfig } = await import('../../engine/check/config/read.ts')
   const result = readConfig(text, file.split(sep).join('/'), { exists: existsSync })
   if ('config' in result) return { ...result.config, file }
   const problems = findingsText(result.findings, { color: wantsColor(process.stderr) })
-  throw new UsageProblem(`${file} is not a valid Config\n\n${problems}\n`)
+  throw new UsageError(`${file} is not a valid Config\n\n${problems}\n`)
 }

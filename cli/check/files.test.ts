@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { loadSources } from '../../engine/check/sources/discover.ts'
 import { configMap, titlesOf } from '../../engine/check/sources/fixtures.ts'
-import { UsageProblem } from '../command.ts'
+import { UsageError } from '../command.ts'
 import { diskFiles } from './files.ts'
 
 test('symbolic links neither repeat a file nor lead in a circle', () => {
@@ -21,5 +21,5 @@ test('symbolic links neither repeat a file nor lead in a circle', () => {
 })
 
 test('a path that does not exist is a usage error', () => {
-  expect(() => loadSources(diskFiles, { paths: ['no/such/folder'] })).toThrow(UsageProblem)
+  expect(() => loadSources(diskFiles, { paths: ['no/such/folder'] })).toThrow(UsageError)
 })

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, readSync, realpathSync, statSync } from 'nod
 import { join, resolve, sep } from 'node:path'
 import type { FileInfo, FileTree } from '../../engine/check/sources/file-tree.ts'
 import { YAML_LIMIT } from '../../engine/std/yaml.ts'
-import { UsageProblem } from '../command.ts'
+import { UsageError } from '../command.ts'
 
 const ENDINGS = ['.yaml', '.yml', '.json']
 
@@ -22,8 +22,8 @@ function explained<T>(path: string, read: () => T): T {
     return read()
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT') throw new UsageProblem(`there is no file or folder "${path}"`)
-    throw new UsageProblem(`"${path}" cannot be read: ${message}`)
+    if (code === 'ENOENT') throw new UsageError(`there is no file or folder "${path}"`)
+    throw new UsageError(`"${path}" cannot be read: ${message}`)
   }
 }
 
@@ -42,18 +42,18 @@ function filesIn(folder: string): readonly string[] {
 function readFile(path: string): ManifestFile {
   const { size } = explained(path, () => statSync(path))
   if (size > YAML_LIMIT)
-    throw new UsageProblem(
+    throw new UsageError(
       `"${path}" has ${Math.ceil(size / MEBIBYTE)} MiB; more than ${YAML_LIMIT / MEBIBYTE} MiB is not read. Split it, or leave it out`,
     )
   const text = explained(path, () => readFileSync(path, 'utf8'))
-  if (text.includes('\0')) throw new UsageProblem(`"${path}" is not a text`)
+  if (text.includes('\0')) throw new UsageError(`"${path}" is not a text`)
   return { path, text }
 }
 
 export function manifestFiles(names: readonly string[]): readonly ManifestFile[] {
   const paths = names.flatMap((name) => (explained(name, () => statSync(name)).isDirectory() ? filesIn(name) : [name]))
   if (paths.length === 0)
-    throw new UsageProblem(`there are no manifests in ${names.join(', ')}: no file ends with ${ENDINGS.join(', ')}`)
+    throw new UsageError(`there are no manifests in ${names.join(', ')}: no file ends with ${ENDINGS.join(', ')}`)
   return [...new Set(paths)].map(readFile)
 }
 
@@ -71,7 +71,7 @@ function stat(path: string): FileInfo | undefined {
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException
     if (ABSENT.includes(code)) return undefined
-    throw new UsageProblem(`"${path}" cannot be read: ${message}`)
+    throw new UsageError(`"${path}" cannot be read: ${message}`)
   }
 }
 
@@ -90,7 +90,7 @@ export const diskFiles: FileTree = {
   realPath,
   normalize: withForwardSlashes,
   reject: (message) => {
-    throw new UsageProblem(message)
+    throw new UsageError(message)
   },
 }
 
@@ -120,5 +120,5 @@ export function readStandardInput(paths: readonly string[] = ['-']): Uint8Array 
     chunks.push(buffer.slice(0, size))
     total += size
   }
-  throw new UsageProblem(`standard input is larger than ${STDIN_LIMIT / MEBIBYTE} MiB. Split it into several runs`)
+  throw new UsageError(`standard input is larger than ${STDIN_LIMIT / MEBIBYTE} MiB. Split it into several runs`)
 }

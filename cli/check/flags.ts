@@ -4,8 +4,8 @@ import { SCENARIO_NAMES, type ScenarioName } from '../../engine/check/scenarios/
 import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
-import { PAGE_FLAG, WORLD_FLAGS } from '../begin.ts'
-import { type Flag, type Given, UsageProblem } from '../command.ts'
+import { type Flag, type ParsedArgs, UsageError } from '../command.ts'
+import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   scenarios: {
@@ -36,23 +36,23 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
 
 const MAX_NODES = 5000
 
-const optionalCount = (given: Given, flag: string, most: number): number | undefined =>
-  given.text(flag) === undefined ? undefined : given.number(flag, { least: 1, most })
+const optionalCount = (args: ParsedArgs, flag: string, max: number): number | undefined =>
+  args.text(flag) === undefined ? undefined : args.number(flag, { min: 1, max })
 
-export const nodeCountOf = (given: Given): number | undefined => optionalCount(given, 'nodes', MAX_NODES)
+export const nodeCountOf = (args: ParsedArgs): number | undefined => optionalCount(args, 'nodes', MAX_NODES)
 
-export const runsOf = (given: Given): number | undefined => optionalCount(given, 'runs', MAX_RUNS)
+export const runsOf = (args: ParsedArgs): number | undefined => optionalCount(args, 'runs', MAX_RUNS)
 
-export function timeoutOf(given: Given): Millis {
-  const text = given.text('timeout') ?? ''
+export function timeoutOf(args: ParsedArgs): Millis {
+  const text = args.text('timeout') ?? ''
   const time = parseDuration(text)
   if (typeof time === 'number' && time > 0) return time
-  throw new UsageProblem(`--timeout must be a duration such as 90s or 15m, not "${text}"`)
+  throw new UsageError(`--timeout must be a duration such as 90s or 15m, not "${text}"`)
 }
 
 /** Undefined if the flag is absent, which leaves the choice to the Config. */
-export function scenariosOf(given: Given): readonly ScenarioName[] | undefined {
-  const names = given
+export function scenariosOf(args: ParsedArgs): readonly ScenarioName[] | undefined {
+  const names = args
     .text('scenarios')
     ?.split(',')
     .map((name) => name.trim())
@@ -62,10 +62,10 @@ export function scenariosOf(given: Given): readonly ScenarioName[] | undefined {
   if (unknown !== undefined) {
     const meant = similarName(unknown, known)
     const hint = meant ? `Did you mean "${meant}"?` : `Use ${known.join(', ')}.`
-    throw new UsageProblem(`--scenarios: there is no scenario "${unknown}". ${hint}`)
+    throw new UsageError(`--scenarios: there is no scenario "${unknown}". ${hint}`)
   }
   const chosen = SCENARIO_NAMES.filter((name) => names.includes(name) || names.includes('all'))
-  if (chosen.length > 0 && given.isOn('static'))
-    throw new UsageProblem('--scenarios needs the simulation, which --static turns off. Use one of the two.')
+  if (chosen.length > 0 && args.isSet('static'))
+    throw new UsageError('--scenarios needs the simulation, which --static turns off. Use one of the two.')
   return chosen
 }

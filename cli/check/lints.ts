@@ -2,20 +2,20 @@
 import { resolve } from 'node:path'
 import { type Choice, choiceProblem, isEnabled, LINTS, parseSwitch } from '../../engine/check/lints/lints.ts'
 import type { Finding } from '../../engine/check/manifests/finding.ts'
-import { columns, type Given, UsageProblem } from '../command.ts'
+import { columns, type ParsedArgs, UsageError } from '../command.ts'
 
 function parseSetting(setting: string): readonly [string, boolean] {
   const [name = '', value = 'on'] = setting.split('=').map((part) => part.trim())
   const problem = choiceProblem(name)
-  if (problem) throw new UsageProblem(`--lint: ${problem}`)
+  if (problem) throw new UsageError(`--lint: ${problem}`)
   const isOn = parseSwitch(value)
-  if (isOn === undefined) throw new UsageProblem(`--lint: "${name}" must be set to on or off, not "${value}"`)
+  if (isOn === undefined) throw new UsageError(`--lint: "${name}" must be set to on or off, not "${value}"`)
   return [name, isOn]
 }
 
 /** Parses `--lint all,latest-tag=off`. */
-export const choiceOf = (given: Given): Choice =>
-  Object.fromEntries((given.text('lint') ?? '').split(',').filter(Boolean).map(parseSetting))
+export const choiceOf = (args: ParsedArgs): Choice =>
+  Object.fromEntries((args.text('lint') ?? '').split(',').filter(Boolean).map(parseSetting))
 
 export function listOfLints(): string {
   const rows = LINTS.map((named) => {

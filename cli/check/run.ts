@@ -13,7 +13,7 @@ import { loadManifests, loadSources, type SourceOptions, type Sources } from '..
 import { isCheck } from '../../engine/check/spec/check-file.ts'
 import type { CheckResult } from '../../engine/check/spec/result.ts'
 import type { Millis } from '../../engine/std/time.ts'
-import { UsageProblem } from '../command.ts'
+import { UsageError } from '../command.ts'
 import { startProgress } from '../progress.ts'
 import { runChecks } from './checks.ts'
 import { diskFiles } from './files.ts'
@@ -39,7 +39,7 @@ function requireInput({ applications, checkFiles, findings, skipped }: Sources, 
   const reasons = skipped.slice(0, 5).map(({ file, reason }) => `\n  skipped ${file}: ${reason}`)
   const more = skipped.length > reasons.length ? `\n  and ${skipped.length - reasons.length} more` : ''
   const where = paths.map((path) => (path === '-' ? 'standard input' : path)).join(', ') || 'the sources of the Config'
-  throw new UsageProblem(`nothing to check: found no Kubernetes objects in ${where}${reasons.join('')}${more}`)
+  throw new UsageError(`nothing to check: found no Kubernetes objects in ${where}${reasons.join('')}${more}`)
 }
 
 /** Without a simulation, the manifests beside a Check are validated like any others. */
@@ -73,7 +73,7 @@ export function loadEnvironment(
 export async function runCheckCommand(options: RunOptions): Promise<Report> {
   const { config, seed, timeout, nodeCount, isStatic } = options
   const progress = startProgress()
-  const onProgress = (text: string): void => progress.note(() => text)
+  const onProgress = (text: string): void => progress.update(() => text)
   const sources = loadSources(diskFiles, options)
   requireInput(sources, options.paths)
   const { environment, findings } = loadEnvironment(config, nodeCount)

@@ -347,7 +347,7 @@ const loadNow = (): string =>
 
 async function measureAll(goals: readonly Goal[], sizes: Sizes, json: boolean): Promise<void> {
   const progress = startProgress()
-  const say: Say = (text) => progress.note(() => text)
+  const say: Say = (text) => progress.update(() => text)
   const loadBefore = loadNow()
   const rows: (readonly string[])[] = []
   const values: Record<string, number | null> = {}

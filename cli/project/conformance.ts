@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parse } from 'yaml'
-import { EXIT, type Given, helpOf, parseFlags, type Subcommand, UsageProblem } from '../command.ts'
+import { EXIT, helpText, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../command.ts'
 
 const BINARY = 'e2e.test'
 
@@ -37,10 +37,10 @@ interface Served {
 
 const isWritten = (path: string): boolean => existsSync(path) && readFileSync(path, 'utf8').endsWith('\n')
 
-async function startServer(folder: string, given: Given): Promise<Served> {
+async function startServer(folder: string, args: ParsedArgs): Promise<Served> {
   const kubeconfig = join(folder, 'kubeconfig')
   const main = join(import.meta.dirname, '..', 'main.ts')
-  const cluster = ['--preset', given.text('preset')!, '--speed', given.text('speed')!]
+  const cluster = ['--preset', args.text('preset')!, '--speed', args.text('speed')!]
   const words = ['serve', '--port', '0', '--write-kubeconfig', kubeconfig, ...cluster]
   const server = spawn(process.execPath, [main, ...words], { stdio: ['ignore', 'ignore', 'inherit'] })
   for (let waited = 0; !isWritten(kubeconfig); waited++) {
@@ -65,19 +65,19 @@ function titlesIn(suite: string): readonly string[] {
   return (parse(text) as readonly { readonly codename: string }[]).map(({ codename }) => codename)
 }
 
-function patternOf(given: Given, flag: string): RegExp | undefined {
-  const text = given.text(flag)
+function patternOf(args: ParsedArgs, flag: string): RegExp | undefined {
+  const text = args.text(flag)
   try {
     return text === undefined ? undefined : new RegExp(text)
   } catch (error) {
-    throw new UsageProblem(`--${flag}: ${(error as Error).message}`)
+    throw new UsageError(`--${flag}: ${(error as Error).message}`)
   }
 }
 
-function wantedTitles(suite: string, given: Given): readonly string[] {
-  const [focus, skip] = [patternOf(given, 'focus'), patternOf(given, 'skip')]
+function wantedTitles(suite: string, args: ParsedArgs): readonly string[] {
+  const [focus, skip] = [patternOf(args, 'focus'), patternOf(args, 'skip')]
   const wanted = titlesIn(suite).filter((title) => (!focus || focus.test(title)) && !skip?.test(title))
-  if (wanted.length === 0) throw new UsageProblem('no conformance spec has such a title')
+  if (wanted.length === 0) throw new UsageError('no conformance spec has such a title')
   return wanted
 }
 
@@ -168,30 +168,30 @@ async function runAll(run: Run, titles: readonly string[], parallel: number): Pr
   return together(results)
 }
 
-function report(result: Result, given: Given): void {
-  if (given.isOn('json')) return console.log(JSON.stringify(result))
+function report(result: Result, args: ParsedArgs): void {
+  if (args.isSet('json')) return console.log(JSON.stringify(result))
   for (const title of result.failures) console.log(`failed: ${title}`)
   console.log(`${result.passed} passed, ${result.failed} failed`)
 }
 
 const MOST_PARALLEL = 64
 
-async function run(given: Given): Promise<number> {
-  const suite = suiteAt(given.text('suite') ?? process.env.CONFORMANCE)
+async function run(args: ParsedArgs): Promise<number> {
+  const suite = suiteAt(args.text('suite') ?? process.env.CONFORMANCE)
   if (!suite) {
     console.error(MISSING)
     return EXIT.usage
   }
-  const parallel = given.number('parallel', { least: 1, most: MOST_PARALLEL })
-  const titles = wantedTitles(suite, given)
+  const parallel = args.number('parallel', { min: 1, max: MOST_PARALLEL })
+  const titles = wantedTitles(suite, args)
   const folder = mkdtempSync(join(tmpdir(), 'kubefold-conformance-'))
-  const server = await startServer(folder, given)
+  const server = await startServer(folder, args)
   process.stderr.write(`${titles.length} specs, up to ${parallel} side by side; some take ten minutes\n`)
   try {
     const { kubeconfig } = server
-    const result = await runAll({ suite, kubeconfig, folder, kubectl: given.text('kubectl')! }, titles, parallel)
-    report(result, given)
-    return result.failed > 0 ? EXIT.found : EXIT.good
+    const result = await runAll({ suite, kubeconfig, folder, kubectl: args.text('kubectl')! }, titles, parallel)
+    report(result, args)
+    return result.failed > 0 ? EXIT.failed : EXIT.ok
   } finally {
     server.stop()
     rmSync(folder, { recursive: true, force: true })
@@ -201,7 +201,7 @@ async function run(given: Given): Promise<number> {
 const conformance: Subcommand = {
   name: 'conformance',
   usage: '[flags]',
-  about: 'Runs the official conformance suite of Kubernetes against `kubefold serve`.',
+  summary: 'Runs the official conformance suite of Kubernetes against `kubefold serve`.',
   flags: {
     suite: {
       value: 'PATH',
@@ -220,12 +220,12 @@ const conformance: Subcommand = {
 
 if (import.meta.main) {
   try {
-    const given = parseFlags(conformance, process.argv.slice(2))
-    if (given.isOn('help'))
-      console.log(helpOf(conformance).replace('Usage: kubefold conformance', 'Usage: npm run conformance --'))
-    else process.exitCode = await run(given)
+    const args = parseFlags(conformance, process.argv.slice(2))
+    if (args.isSet('help'))
+      console.log(helpText(conformance).replace('Usage: kubefold conformance', 'Usage: npm run conformance --'))
+    else process.exitCode = await run(args)
   } catch (error) {
-    console.error(error instanceof UsageProblem ? error.message : (error as Error).stack)
-    process.exitCode = error instanceof UsageProblem ? EXIT.usage : EXIT.internal
+    console.error(error instanceof UsageError ? error.message : (error as Error).stack)
+    process.exitCode = error instanceof UsageError ? EXIT.usage : EXIT.internal
   }
 }

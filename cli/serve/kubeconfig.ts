@@ -1,6 +1,6 @@
 /** The kubeconfig of a served cluster: where it is, which authority to trust, and the administrator's certificate. */
 import { writeFileSync } from 'node:fs'
-import { UsageProblem } from '../command.ts'
+import { UsageError } from '../command.ts'
 import type { Certificates } from './certificates.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
@@ -31,6 +31,6 @@ export function writeKubeconfig(path: string, text: string): void {
   try {
     writeFileSync(path, text, { mode: OWNER_ONLY })
   } catch (error) {
-    throw new UsageProblem(`the kubeconfig cannot be written: ${(error as Error).message}`)
+    throw new UsageError(`the kubeconfig cannot be written: ${(error as Error).message}`)
   }
 }

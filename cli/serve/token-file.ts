@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs'
 import type { User } from '../../engine/apiserver/request.ts'
-import { UsageProblem } from '../command.ts'
+import { UsageError } from '../command.ts'
 
 const CELL = /\s*(?:"((?:[^"]|"")*)"|([^,"]*))\s*(,|$)/gy
 
@@ -36,9 +36,9 @@ export function readTokens(text: string, path: string): ReadonlyMap<string, User
   text.split(/\r?\n/).forEach((line, index) => {
     if (line.trim() === '' || line.startsWith('#')) return
     const cells = cellsOf(line)
-    if (!cells) throw new UsageProblem(`${path}:${index + 1}: this is no CSV: a quotation mark is out of place`)
+    if (!cells) throw new UsageError(`${path}:${index + 1}: this is no CSV: a quotation mark is out of place`)
     if (cells.length < LEAST_CELLS || !cells[0] || !cells[1])
-      throw new UsageProblem(`${path}:${index + 1}: a line is token,user,uid or token,user,uid,"group1,group2"`)
+      throw new UsageError(`${path}:${index + 1}: a line is token,user,uid or token,user,uid,"group1,group2"`)
     tokens.set(cells[0], userFrom(cells))
   })
   return tokens
@@ -49,7 +49,7 @@ export function readTokenFile(path: string): ReadonlyMap<string, User> {
   try {
     text = readFileSync(path, 'utf8')
   } catch (error) {
-    throw new UsageProblem(`the token file cannot be read: ${(error as Error).message}`)
+    throw new UsageError(`the token file cannot be read: ${(error as Error).message}`)
   }
   return readTokens(text, path)
 }

@@ -41,7 +41,7 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
     while (!isOver() && (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) <= until) {
       world = run(world, until, isOver === NEVER ? FACTS_AT_A_TIME : 1)
       show()
-      progress.note(() => `${Math.round(world.now / 1000)} s into the cluster's time…`)
+      progress.update(() => `${Math.round(world.now / 1000)} s into the cluster's time…`)
     }
     if (!isOver()) world = run(world, until)
     show()

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { Report } from '../../../engine/check/report.ts'
 import { reportJson } from '../../../engine/check/results/json.ts'
-import { UsageProblem } from '../../command.ts'
+import { UsageError } from '../../command.ts'
 import { junit } from './junit.ts'
 import { markdown } from './markdown.ts'
 import { jsonText } from './printable.ts'
@@ -28,7 +28,7 @@ export interface ReportFile {
 function reportFile(path: string): ReportFile {
   const format = Object.entries(FORMATS).find(([extension]) => path.toLowerCase().endsWith(extension))?.[1]
   if (format) return { path, format }
-  throw new UsageProblem(`--report: "${path}" has no known format. Use .sarif, .xml (JUnit), .md or .json.`)
+  throw new UsageError(`--report: "${path}" has no known format. Use .sarif, .xml (JUnit), .md or .json.`)
 }
 
 /** Parses `out.sarif,junit.xml`. Call it before checking, so that a wrong extension fails at once. */
@@ -42,7 +42,7 @@ export function writeReports(files: readonly ReportFile[], report: Report, exit:
       mkdirSync(dirname(path), { recursive: true })
       writeFileSync(path, text)
     } catch (error) {
-      throw new UsageProblem(`--report: cannot write "${path}": ${(error as Error).message}`)
+      throw new UsageError(`--report: cannot write "${path}": ${(error as Error).message}`)
     }
   }
 }

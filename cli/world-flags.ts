@@ -3,7 +3,7 @@ import { DEFAULT_PRESET, PRESETS, presetWorld } from '../engine/cluster/presets/
 import type { World } from '../engine/cluster/world.ts'
 import '../engine/parts/index.ts'
 import type { Millis } from '../engine/std/time.ts'
-import { type Flag, type Given, UsageProblem } from './command.ts'
+import { type Flag, type ParsedArgs, UsageError } from './command.ts'
 
 export const WORLD_FLAGS: Readonly<Record<'preset' | 'seed', Flag>> = {
   preset: {
@@ -20,12 +20,12 @@ export const PAGE_FLAG: Flag = {
   help: 'The playground page that links to counterexamples open.',
 }
 
-export const seedOf = (given: Given): number => given.number('seed', { least: 0, most: 2 ** 32 - 1 })
+export const seedOf = (args: ParsedArgs): number => args.number('seed', { min: 0, max: 2 ** 32 - 1 })
 
-export function presetNamed(given: Given): string {
-  const name = given.text('preset') ?? DEFAULT_PRESET
+export function presetOf(args: ParsedArgs): string {
+  const name = args.text('preset') ?? DEFAULT_PRESET
   if (Object.hasOwn(PRESETS, name)) return name
-  throw new UsageProblem(`there is no preset "${name}". There are: ${Object.keys(PRESETS).join(', ')}`)
+  throw new UsageError(`there is no preset "${name}". There are: ${Object.keys(PRESETS).join(', ')}`)
 }
 
-export const beginWorld = (given: Given, now?: Millis): World => presetWorld(presetNamed(given), seedOf(given), now)!
+export const createWorld = (args: ParsedArgs, now?: Millis): World => presetWorld(presetOf(args), seedOf(args), now)!

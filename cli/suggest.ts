@@ -1,0 +1,21 @@
+/** "Did you mean" messages for commands, flags and their values. */
+import { similarName } from '../engine/check/manifests/similar-name.ts'
+
+const withoutDashes = (name: string): string => name.replace(/^-+/, '').toLowerCase()
+
+/** The name that `typed` is a misspelling or the beginning of. */
+function closestName(typed: string, names: readonly string[]): string | undefined {
+  const [word, candidates] = [withoutDashes(typed), names.map(withoutDashes)]
+  const closest =
+    candidates.find((name) => name === word) ??
+    similarName(word, candidates) ??
+    candidates.find((name) => word.length > 1 && name.startsWith(word))
+  return closest === undefined ? undefined : names[candidates.indexOf(closest)]
+}
+
+/** `unknown preset "one-nod". Did you mean "one-node"?` If no name is close, lists them all. */
+export function unknownName(noun: string, typed: string, names: readonly string[], { shouldList = true } = {}): string {
+  const closest = closestName(typed, names)
+  if (closest !== undefined) return `unknown ${noun} "${typed}". Did you mean "${closest}"?`
+  return `unknown ${noun} "${typed}"${shouldList ? `. Use one of: ${names.join(', ')}` : ''}`
+}
