@@ -1,7 +1,7 @@
 /** The texts that `kubectl explain` prints, for whoever runs the engine from a clone: read from the installed package when first asked for. */
 import { type Descriptions, lendDescriptions } from '../engine/api/descriptions.ts'
+import { installedDescriptions } from '../scripts/generate/descriptions.ts'
 import { bringColumnTexts } from './column-texts.ts'
-import { installedDescriptions } from './generate/descriptions.ts'
 
 function readDescriptions(): Descriptions {
   try {

@@ -175,7 +175,7 @@ function functionsOf(path: string): Measured[] {
 const MOST_LINES = 70
 
 test('functions are short: the median under six lines, none over seventy', () => {
-  const all = ['engine', 'cli', 'lessons', 'tests', 'exercises'].flatMap((folder) => files(folder, isSource))
+  const all = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) => files(folder, isSource))
   const functions = all.flatMap(functionsOf)
   const lengths = functions.map(({ lines }) => lines).sort((a, b) => a - b)
   console.log(
@@ -210,7 +210,7 @@ test('a kind folder that has a controller or a description also has its kind', (
 })
 
 test('nothing names this machine', () => {
-  const everything = ['engine', 'cli', 'lessons', 'tests', 'exercises'].flatMap((folder) =>
+  const everything = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) =>
     files(folder, (path) => /\.(tsx?|mdx?|astro|css|ya?ml|sh|txt|mjs)$/.test(path)),
   )
   const machine = new RegExp(['/work/' + 'main', '/work/' + 'shared', '/root' + '/\\.'].join('|'))

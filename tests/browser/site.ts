@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
-import { type Serving, serveSite } from '../../cli/project/site-server.ts'
+import { type Serving, serveSite } from '../../cli/course/site-server.ts'
 
 const SITE = fileURLToPath(new URL('../../dist/site', import.meta.url))
 export const SHOTS = fileURLToPath(new URL('shots', import.meta.url))

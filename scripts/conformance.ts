@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parse } from 'yaml'
-import { EXIT, helpText, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../command.ts'
+import { EXIT, helpText, type ParsedArgs, parseFlags, type Subcommand, UsageError } from '../cli/command.ts'
 
 const BINARY = 'e2e.test'
 
@@ -39,7 +39,7 @@ const isWritten = (path: string): boolean => existsSync(path) && readFileSync(pa
 
 async function startServer(folder: string, args: ParsedArgs): Promise<Served> {
   const kubeconfig = join(folder, 'kubeconfig')
-  const main = join(import.meta.dirname, '..', 'main.ts')
+  const main = join(import.meta.dirname, '..', 'cli', 'main.ts')
   const cluster = ['--preset', args.text('preset')!, '--speed', args.text('speed')!]
   const words = ['serve', '--port', '0', '--write-kubeconfig', kubeconfig, ...cluster]
   const server = spawn(process.execPath, [main, ...words], { stdio: ['ignore', 'ignore', 'inherit'] })

@@ -3,10 +3,10 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { serveSite } from '../cli/course/site-server.ts'
 import { build } from './build.ts'
-import { serveSite } from './site-server.ts'
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const SITE = join(ROOT, 'dist/site')
 const SOURCES = ['engine', 'exercises', 'lessons', 'astro.config.mjs', 'package-lock.json']
 

@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { shops } from '../../tests/bench/shop.ts'
+import { shops } from '../tests/bench/shop.ts'
 import type { Goal, Measured } from './bench.ts'
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const ROOT = fileURLToPath(new URL('..', import.meta.url))
 
 const COPIES = 57
 const FEW_COPIES = 14

@@ -10,10 +10,10 @@ import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { buildSync } from 'esbuild'
-import { startProgress } from '../progress.ts'
+import { startProgress } from '../cli/progress.ts'
 import { CHECK_GOALS } from './bench-check.ts'
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const YARDSTICKS = process.env.YARDSTICKS ?? join(ROOT, '../shared/bench')
 const FLOOR = join(YARDSTICKS, 'floor.mjs')
 const PEER = join(YARDSTICKS, 'peer-webernetes.mjs')

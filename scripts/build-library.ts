@@ -2,11 +2,11 @@
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 
-const at = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
+const at = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url))
 
 export async function buildLibrary(): Promise<void> {
   // Loading the engine takes more than a second, which `npm start` need not wait for when all is built.
-  const { cluster, saveWorld } = await import('../../engine/index.ts')
+  const { cluster, saveWorld } = await import('../engine/index.ts')
   await build({
     entryPoints: [at('cli/library.ts')],
     outfile: at('dist/kubefold.js'),

@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import { buildLibrary } from './build-library.ts'
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const SITE = join(ROOT, 'dist/site')
 const DESCRIPTIONS = join(ROOT, 'dist/descriptions.json')
 
@@ -44,7 +44,7 @@ const STEPS: readonly Step[] = [
   {
     says: 'descriptions for kubectl explain',
     command: process.execPath,
-    args: ['cli/generate/generate.ts', '--descriptions', DESCRIPTIONS],
+    args: ['scripts/generate/generate.ts', '--descriptions', DESCRIPTIONS],
   },
 ]
 
