@@ -19,7 +19,8 @@ function bytesOf(text: string): Uint8Array<ArrayBuffer> {
 }
 
 export async function linkFor(shared: Shared, page: string): Promise<string> {
-  const bytes = await through(JSON.stringify(shared), new CompressionStream('deflate-raw'))
+  // Node before 20.12 has no 'deflate-raw', which is 'deflate' without its 2-byte header and 4-byte checksum.
+  const bytes = (await through(JSON.stringify(shared), new CompressionStream('deflate'))).subarray(2, -4)
   return page.replace(/#.*$/, '') + MARK + base64Url(bytes)
 }
 
