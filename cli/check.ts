@@ -54,6 +54,7 @@ async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
     scenarios: scenariosOf(args),
     isStatic: args.isSet('static'),
     forbidsAssumptions: args.isSet('no-assumptions'),
+    allowsEmpty: args.isSet('allow-empty'),
     page: args.text('page')!,
   }
   const config = await loadConfig(args.positionals, args.text('config'))
@@ -69,7 +70,7 @@ async function run(args: ParsedArgs): Promise<number> {
   }
   const each = args.text('each')
   if (each) return runEach(args, each.split(','))
-  const files = reportFiles(args.text('report'))
+  const files = reportFiles(args.list('report').join(',') || undefined)
   const options = await optionsOf(args)
   const report = await runCheckCommand(options)
   const exit = exitCodeOf(report, { strict: args.isSet('strict'), allowInconclusive: args.isSet('allow-inconclusive') })
@@ -88,5 +89,6 @@ export const check: Subcommand = {
   details: DETAILS,
   flags: CHECK_FLAGS,
   maxPositionals: Number.POSITIVE_INFINITY,
+  completion: 'file',
   run,
 }

@@ -1,31 +1,31 @@
 /**
- * `kubefold explore`: the search for a run in which a property of the cluster does not hold. Things break and people change their mind;
- * then all is mended, and the cluster must recover. What is found is made small and printed so that it can be played again.
+ * `kubefold explore`: searches for a run that violates a cluster property. Each run injects random faults and user actions, then repairs
+ * the faults and waits for recovery. A counterexample is shrunk and printed so that it can be replayed.
  */
 import { calmIn, deedsIn, sceneOf } from '../engine/check/arbitraries.ts'
 import { PROPERTIES } from '../engine/check/cluster-properties.ts'
 import { type Property, sentenceOf } from '../engine/check/property.ts'
 import { type SearchReport, search } from '../engine/check/search.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
-import { beginning, DEPLOYMENTS, sharedRun } from './explore/beginning.ts'
+import { DEPLOYMENTS, initialHistory, sharedRun } from './explore/history.ts'
 import { type Exploration, explorationJson, explorationText } from './explore/report.ts'
 import { startProgress } from './progress.ts'
 import { PAGE_FLAG, presetOf, seedOf, WORLD_FLAGS } from './world-flags.ts'
 
-const MOST_RUNS = 10_000_000
+const MAX_RUNS = 10_000_000
 
-/** So many worlds, by their seed, are runs begun in. */
+/** The number of initial worlds, each with its own seed, that runs start from. */
 const WORLDS = 4
 
-/** The properties that are meant; what has only to be seen sometimes is always looked out for. */
+/** The properties that `--only` selects. The `sometimes` properties measure coverage, and are always included. */
 function propertiesFor(args: ParsedArgs): readonly Property[] {
   const only = args.text('only')?.toLowerCase()
   if (only === undefined) return PROPERTIES
-  const meant = PROPERTIES.filter(
+  const selected = PROPERTIES.filter(
     (property) => !('sometimes' in property) && sentenceOf(property).toLowerCase().includes(only),
   )
-  if (meant.length > 0) return [...meant, ...PROPERTIES.filter((property) => 'sometimes' in property)]
-  throw new UsageError(`no property's sentence contains "${only}"; --list prints them all`)
+  if (selected.length > 0) return [...selected, ...PROPERTIES.filter((property) => 'sometimes' in property)]
+  throw new UsageError(`--only: no property contains "${only}". Use --list to see the properties`)
 }
 
 function list(args: ParsedArgs): number {
@@ -49,8 +49,8 @@ const kindOf = (property: Property): string =>
         : 'sometimes'
 
 function runSearch(args: ParsedArgs, properties: readonly Property[]): SearchReport {
-  const [preset, runs] = [presetOf(args), args.number('runs', { min: 1, max: MOST_RUNS })]
-  const begin = (seed: number) => beginning(preset, seed).world
+  const [preset, runs] = [presetOf(args), args.number('runs', { min: 1, max: MAX_RUNS })]
+  const begin = (seed: number) => initialHistory(preset, seed).world
   const scene = sceneOf(begin(0), DEPLOYMENTS)
   const progress = startProgress()
   const report = search({
@@ -63,7 +63,7 @@ function runSearch(args: ParsedArgs, properties: readonly Property[]): SearchRep
     seed: seedOf(args),
     onRun: (done) =>
       progress.update(() =>
-        done <= runs ? `${done} of ${runs} runs…` : `a violation is being made smaller: ${done} runs…`,
+        done <= runs ? `${done} of ${runs} runs…` : `shrinking the counterexample: ${done} runs…`,
       ),
   })
   progress.end()
@@ -73,15 +73,15 @@ function runSearch(args: ParsedArgs, properties: readonly Property[]): SearchRep
 async function run(args: ParsedArgs): Promise<number> {
   if (args.isSet('list')) return list(args)
   const properties = propertiesFor(args)
-  const begun = performance.now()
+  const startedAt = performance.now()
   const report = runSearch(args, properties)
   const exploration: Exploration = {
     report,
     properties,
-    seconds: (performance.now() - begun) / 1000,
+    seconds: (performance.now() - startedAt) / 1000,
     preset: presetOf(args),
     seed: seedOf(args),
-    runs: args.number('runs', { min: 1, max: MOST_RUNS }),
+    runs: args.number('runs', { min: 1, max: MAX_RUNS }),
     only: args.text('only'),
     page: args.text('page')!,
     shared: report.found && sharedRun(presetOf(args), report.found),
@@ -97,16 +97,21 @@ async function run(args: ParsedArgs): Promise<number> {
 export const explore: Subcommand = {
   name: 'explore',
   usage: '[flags]',
-  summary: 'Searches for a run in which a property of the cluster does not hold, and makes what it finds small.',
-  details: 'Exit codes: 0 nothing was found; 1 a violation was found; 2 the command line is wrong; 3 kubefold failed.',
+  summary:
+    'Injects random faults into a simulated cluster, searches for a violated property, and shrinks the counterexample.',
+  details: `Exit codes:
+  0  no violation was found
+  1  a violation was found
+  2  the command line is invalid
+  3  internal error`,
   flags: {
-    runs: { value: 'N', default: '300', help: 'How many runs, unless something is found before.' },
-    only: { value: 'SENTENCE', help: 'Look only at properties whose sentence contains this.' },
-    list: { help: 'Print the properties and do nothing.' },
+    runs: { value: 'N', default: '300', help: 'The number of runs. The search stops at the first violation.' },
+    only: { value: 'TEXT', help: 'Check only the properties whose description contains this text.' },
+    list: { help: 'List the properties and exit.' },
     page: PAGE_FLAG,
-    json: { help: 'Print one JSON object.' },
+    json: { help: 'Print the result as JSON.' },
     preset: WORLD_FLAGS.preset,
-    seed: { ...WORLD_FLAGS.seed, help: 'The same seed searches the same runs.' },
+    seed: { ...WORLD_FLAGS.seed, help: 'The random seed. The same seed gives the same runs.' },
   },
   run,
 }

@@ -69,5 +69,6 @@ Its entries are commented out, so \`kubefold check\` gives the same result until
     stdout: { help: 'Print the file instead of writing it.' },
   },
   maxPositionals: 1,
+  completion: 'folder',
   run,
 }

@@ -25,7 +25,7 @@ const LONGEST_SLEEP = 1000
 function passOver(world: World, problem: unknown): World {
   const fact = JSON.stringify(nextFact(world)) ?? 'nothing'
   process.stderr.write(
-    `kubefold: a bug: ${(problem as Error).message} at ${world.now}ms, seed ${world.seed}, by ${fact.slice(0, 200)}\n`,
+    `kubefold: internal error: ${(problem as Error).message} at ${world.now}ms, seed ${world.seed}, by ${fact.slice(0, 200)}\n`,
   )
   const next = takeNext(world.agenda)
   return next ? { ...world, agenda: next.rest } : world
@@ -67,7 +67,7 @@ function tell({ listeners }: Clockwork): void {
       listener()
     } catch (problem) {
       listeners.delete(listener)
-      process.stderr.write(`kubefold: a bug: ${(problem as Error).stack ?? String(problem)}\n`)
+      process.stderr.write(`kubefold: internal error: ${(problem as Error).stack ?? String(problem)}\n`)
     }
 }
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 const MAIN = at('./main.ts')
 
-test('whoever reads only the first line hears of no mistake', () => {
+test('a reader that closes the pipe early causes no error', () => {
   const line = `yes 'echo a' | head -n 3000 | "${process.execPath}" "${MAIN}" shell --preset one-node 2>&1 | head -n 1`
   expect(execFileSync('sh', ['-c', line], { encoding: 'utf8' })).toBe('$ echo a\n')
 })

@@ -1,11 +1,9 @@
-/**
- * The `kubefold` command: a cluster to check manifests in, to search for bugs, to point a real kubectl at, or to sit down in front of.
- */
-import { columns, EXIT, helpText, parseFlags, type Subcommand, UsageError } from './command.ts'
+/** The entry point of the `kubefold` command: selects a subcommand and turns its errors into exit codes. */
+import { EXIT, helpText, parseFlags, UsageError } from './command.ts'
+import { type CommandTable, helpCommand, loadCommand, overview } from './help.ts'
 import { tuneV8 } from './tune-v8.ts'
 
-/** Loaded one at a time, because most of the work of starting is loading. */
-const SUBCOMMANDS: Readonly<Record<string, readonly [about: string, load: () => Promise<Subcommand>]>> = {
+const COMMANDS: CommandTable = {
   check: [
     'Deploy manifests to a simulated cluster and report what fails, and why.',
     async () => (await import('./check.ts')).check,
@@ -15,54 +13,62 @@ const SUBCOMMANDS: Readonly<Record<string, readonly [about: string, load: () => 
     async () => (await import('./init.ts')).init,
   ],
   explore: [
-    'Search for a run in which a property of the cluster does not hold.',
+    'Inject random faults and search for a violation of a cluster property.',
     async () => (await import('./explore.ts')).explore,
   ],
   serve: [
-    'Serve a cluster over HTTPS on this machine, for a real kubectl.',
+    'Serve the API of a simulated cluster on localhost, for kubectl and other clients.',
     async () => (await import('./serve.ts')).serve,
   ],
   shell: [
-    'Sit down at a terminal in front of a cluster, or run a script there.',
+    'Open a shell with kubectl and helm on a simulated cluster, or run a script in it.',
     async () => (await import('./shell.ts')).shell,
   ],
+  completion: [
+    'Print a completion script for bash, zsh or fish.',
+    async () => (await import('./completion.ts')).completionCommand(COMMANDS),
+  ],
+  version: [
+    'Print the versions of kubefold and of the simulated Kubernetes.',
+    async () => (await import('./version.ts')).version,
+  ],
+  help: ['Show the help of a command.', async () => helpCommand(COMMANDS)],
 }
 
-const usage = (): string =>
-  [
-    'Usage: kubefold COMMAND [flags]',
-    'All of Kubernetes as one pure function: a whole cluster in one process.',
-    columns(Object.entries(SUBCOMMANDS).map(([name, [about]]) => [name, about] as const)),
-    'Run `kubefold COMMAND --help` for the flags of a command.',
-  ].join('\n\n')
+const ALIASES: ReadonlyMap<string, string> = new Map([
+  ['--help', 'help'],
+  ['-h', 'help'],
+  ['--version', 'version'],
+  ['-v', 'version'],
+])
 
-async function runSubcommand(name: string, argv: readonly string[]): Promise<number> {
-  const command = await SUBCOMMANDS[name]![1]()
+async function runCommand(name: string, argv: readonly string[]): Promise<number> {
+  const command = await loadCommand(COMMANDS, name)
+  const args = parseFlags(command, argv)
+  if (!args.isSet('help')) return command.run(args)
+  console.log(helpText(command))
+  return EXIT.ok
+}
+
+async function main([first, ...argv]: readonly string[]): Promise<number> {
+  if (first === undefined) {
+    console.log(overview(COMMANDS))
+    return EXIT.usage
+  }
+  const name = ALIASES.get(first) ?? first
   try {
-    const args = parseFlags(command, argv)
-    if (!args.isSet('help')) return await command.run(args)
-    console.log(helpText(command))
-    return EXIT.ok
+    return await runCommand(name, argv)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    console.error(`kubefold ${name}: ${error.message}\nRun \`kubefold ${name} --help\` to see what it takes.`)
+    const command = name !== 'help' && Object.hasOwn(COMMANDS, name) ? `kubefold ${name}` : 'kubefold'
+    console.error(`${command}: ${error.message}\nRun \`${command} --help\` for usage.`)
     return EXIT.usage
   }
 }
 
-async function main([name, ...argv]: readonly string[]): Promise<number> {
-  if (name === undefined || name === 'help' || name === '--help' || name === '-h') {
-    console.log(usage())
-    return name === undefined ? EXIT.usage : EXIT.ok
-  }
-  if (Object.hasOwn(SUBCOMMANDS, name)) return runSubcommand(name, argv)
-  console.error(`kubefold: there is no command "${name}". There are: ${Object.keys(SUBCOMMANDS).join(', ')}.`)
-  return EXIT.usage
-}
-
-/** Whoever reads what is printed may have enough of it, as `head` has: that ends this program too, and is no mistake. */
+// A reader such as `head` may close the pipe early, which is not an error. Windows can report that as EOF.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error
+  if (error.code !== 'EPIPE' && error.code !== 'EOF') throw error
   process.exit(EXIT.ok)
 })
 
@@ -70,6 +76,8 @@ tuneV8()
 try {
   process.exitCode = await main(process.argv.slice(2))
 } catch (error) {
-  console.error(`kubefold failed, which is a bug in it: ${(error as Error).stack ?? String(error)}`)
+  console.error(
+    `kubefold: internal error. This is a bug; please report it.\n${(error as Error).stack ?? String(error)}`,
+  )
   process.exitCode = EXIT.internal
 }

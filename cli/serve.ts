@@ -1,99 +1,106 @@
-/**
- * `kubefold serve`: a cluster behind HTTPS on this machine, in real time, for a real kubectl or any other client. Nothing is reachable
- * from other machines.
- */
+/** `kubefold serve`: serves the API of a simulated cluster over HTTPS, in real time. It listens on loopback only. */
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { run as passTime } from '../engine/cluster/run.ts'
+import { run as runUntil } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
 import { EPOCH, minutes } from '../engine/std/time.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { bringDescriptions } from './descriptions.ts'
 import { liveWorld } from './live-world.ts'
 import { makeCertificates } from './serve/certificates.ts'
-import { kubeconfigText, writeKubeconfig } from './serve/kubeconfig.ts'
+import { kubeconfigText, useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
 import { type Listener, listen } from './serve/listener.ts'
 import { readTokenFile } from './serve/token-file.ts'
 import { createWorld, presetOf, seedOf, WORLD_FLAGS } from './world-flags.ts'
 
-const FASTEST = 1000
-const SLOWEST = 0.01
-const LARGEST_PORT = 65_535
+const MAX_SPEED = 1000
+const MIN_SPEED = 0.01
+const MAX_PORT = 65_535
 
-function portProblem(error: NodeJS.ErrnoException, port: number): unknown {
+function listenError(error: NodeJS.ErrnoException, port: number): unknown {
   if (error.code === 'EADDRINUSE')
     return new UsageError(
-      `port ${port} is taken by another program; choose another with --port, or 0 for any that is free`,
+      `port ${port} is already in use. Choose another with --port, or use --port 0 for any free port`,
     )
-  if (error.code === 'EACCES') return new UsageError(`port ${port} may not be used by you; choose one from 1024 on`)
+  if (error.code === 'EACCES')
+    return new UsageError(
+      `permission denied for port ${port}: it is privileged or reserved. Choose another with --port`,
+    )
   return error
 }
 
-const stopped = (): Promise<void> =>
+/** Resolves at the first signal; a second one exits at once. Windows sends SIGBREAK for Ctrl-Break, and never SIGTERM. */
+const shutdownSignal = (): Promise<void> =>
   new Promise((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const)
+    for (const signal of ['SIGINT', 'SIGTERM', 'SIGBREAK'] as const)
       process.once(signal, () => {
         process.once(signal, () => process.exit(EXIT.ok))
         resolve()
       })
   })
 
-function sayHello(args: ParsedArgs, { url }: Listener, kubeconfig: string, nodes: number): void {
+function printInstructions(args: ParsedArgs, { url }: Listener, kubeconfig: string, nodes: number): void {
   const count = `${nodes} ${nodes === 1 ? 'node' : 'nodes'}`
-  console.log(`A cluster of ${count} (preset ${presetOf(args)}, seed ${seedOf(args)}) is at ${url}
+  console.log(`Serving a simulated cluster with ${count} (preset ${presetOf(args)}, seed ${seedOf(args)}) at ${url}
 
-  export KUBECONFIG=${kubeconfig}
+  ${useKubeconfigCommand(kubeconfig, process.platform)}
   kubectl get nodes
 
-Stop it with ctrl-C; what is in it is gone then.`)
+Press Ctrl-C to stop. The cluster's state is not saved.`)
 }
 
-/** Begun a little while ago, so that by now its nodes are ready. Its clock shows the same time as the client's. */
-function worldOfToday(args: ParsedArgs): World {
+/** Starts the cluster a minute in the past, so that its nodes are Ready and its clock matches the client's. */
+function worldAtCurrentTime(args: ParsedArgs): World {
   const now = Date.now() - EPOCH
-  return passTime(createWorld(args, now - minutes(1)), now)
+  return runUntil(createWorld(args, now - minutes(1)), now)
 }
 
 async function run(args: ParsedArgs): Promise<number> {
   bringDescriptions()
-  const port = args.number('port', { min: 0, max: LARGEST_PORT })
-  const speed = args.number('speed', { min: SLOWEST, max: FASTEST, isInteger: false })
+  const port = args.number('port', { min: 0, max: MAX_PORT })
+  const speed = args.number('speed', { min: MIN_SPEED, max: MAX_SPEED, isInteger: false })
   const tokenFile = args.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
-  const world = worldOfToday(args)
+  const world = worldAtCurrentTime(args)
   const certificates = await makeCertificates()
   const live = liveWorld(world, speed)
   const listener = await listen({ live, tokens }, certificates, port).catch((error) => {
     live.stop()
-    throw portProblem(error, port)
+    throw listenError(error, port)
   })
   const kubeconfig = resolve(args.text('write-kubeconfig') ?? join(tmpdir(), `kubefold-${listener.port}.kubeconfig`))
   try {
     writeKubeconfig(kubeconfig, kubeconfigText(listener.url, certificates))
-    sayHello(args, listener, kubeconfig, world.machines.size)
-    await stopped()
+    printInstructions(args, listener, kubeconfig, world.machines.size)
+    await shutdownSignal()
   } finally {
     live.stop()
     await listener.close()
   }
-  // What clients keep half open must not hold the process.
+  // Half-open client connections must not keep the process alive.
   return process.exit(EXIT.ok)
 }
 
 export const serve: Subcommand = {
   name: 'serve',
   usage: '[flags]',
-  summary: 'Serves a cluster over HTTPS on this machine, in real time, for a real kubectl.',
-  details: `The kubeconfig that it writes holds the cluster's authority and the administrator's certificate.
-With a speed other than 1, ages that kubectl works out by its own clock (in describe) are off.`,
+  summary:
+    'Serves the API of a simulated cluster over HTTPS on localhost, in real time, for kubectl and other clients.',
+  details: `The kubeconfig that it writes contains the cluster's CA certificate and an administrator's client certificate.
+With a --speed other than 1, the ages in \`kubectl describe\` are wrong, because kubectl computes them from its own clock.`,
   flags: {
-    port: { value: 'N', default: '6443', help: 'The port to listen on; 0 takes any that is free.' },
+    port: { value: 'N', default: '6443', help: 'The port to listen on. 0 selects a free port.' },
     'write-kubeconfig': {
       value: 'FILE',
-      help: 'Where to write the kubeconfig; a file in the folder for temporary files else.',
+      completion: 'file',
+      help: 'Where to write the kubeconfig, instead of the temporary directory.',
     },
-    'token-auth-file': { value: 'FILE', help: 'More users: lines of token,user,uid,"group1,group2".' },
-    speed: { value: 'X', default: '1', help: 'How many seconds pass in the cluster for each on the wall.' },
+    'token-auth-file': {
+      value: 'FILE',
+      completion: 'file',
+      help: 'A static token file with further users, one per line: token,user,uid,"group1,group2".',
+    },
+    speed: { value: 'X', default: '1', help: 'Simulated seconds per real second.' },
     ...WORLD_FLAGS,
   },
   run,

@@ -1,35 +1,30 @@
 /**
- * `kubefold shell`: the terminal of the course, here. A person gets a prompt and a cluster that lives in real time; a script is played
- * as fast as the machine can, and its transcript printed.
+ * `kubefold shell`: the terminal of the course on the command line. Interactively, the cluster runs in real time. A script runs as fast
+ * as possible, and its transcript is printed.
  */
-import { readFileSync } from 'node:fs'
-import { type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { readStandardInput } from './check/files.ts'
+import { counted } from './check/report/wording.ts'
+import type { ParsedArgs, Subcommand } from './command.ts'
 import { bringDescriptions } from './descriptions.ts'
 import { bringInternet } from './internet.ts'
 import { liveWorld } from './live-world.ts'
+import { runInteractive } from './shell/interactive.ts'
 import { playScript } from './shell/play-script.ts'
 import { readScript } from './shell/script.ts'
-import { sitDown } from './shell/sit-down.ts'
+import { decodeInput, readTextFile } from './text-file.ts'
 import { createWorld, presetOf, WORLD_FLAGS } from './world-flags.ts'
 
-const STDIN = 0
+const scriptText = (path = '-'): string =>
+  path === '-' ? decodeInput(readStandardInput()!, 'the script on standard input') : readTextFile(path, 'the script')
 
-function scriptText(path: string | undefined): string {
-  try {
-    return readFileSync(path ?? STDIN, 'utf8')
-  } catch (error) {
-    throw new UsageError(`the script cannot be read: ${(error as Error).message}`)
-  }
-}
-
-async function atTheTerminal(args: ParsedArgs, speed: number): Promise<number> {
+async function openTerminal(args: ParsedArgs, speed: number): Promise<number> {
   const world = createWorld(args)
   process.stdout.write(
-    `A cluster of ${world.machines.size} (preset ${presetOf(args)}). Try \`kubectl get nodes\`, \`ls\`, \`help\`; leave with ctrl-D.\n`,
+    `Simulated cluster with ${counted(world.machines.size, 'node')} (preset ${presetOf(args)}). Try \`kubectl get nodes\`, \`ls\` or \`help\`. Press Ctrl-D to exit.\n`,
   )
   const live = liveWorld(world, speed)
   try {
-    return await sitDown(live)
+    return await runInteractive(live)
   } finally {
     live.stop()
   }
@@ -40,7 +35,7 @@ async function run(args: ParsedArgs): Promise<number> {
   bringInternet()
   const speed = args.number('speed', { min: 0.01, max: 1000, isInteger: false })
   const [path] = args.positionals
-  if (path === undefined && process.stdin.isTTY) return atTheTerminal(args, speed)
+  if (path === undefined && process.stdin.isTTY) return openTerminal(args, speed)
   const steps = readScript(scriptText(path))
   return playScript(createWorld(args), steps, (text) => void process.stdout.write(text)).code
 }
@@ -49,20 +44,18 @@ export const shell: Subcommand = {
   name: 'shell',
   usage: '[SCRIPT] [flags]',
   summary:
-    'A terminal in front of a cluster. With a script (a file, or standard input), plays it and prints the transcript.',
-  details: `A line of a script is typed. These are not:
-  +30s     time passes
-  ^C  ^D   pressed; a command that is followed by one of them is not waited for
-  # …      a remark
-A transcript that this prints is itself a script, and gives the transcript of today.`,
+    'Opens a shell on a simulated cluster. With a SCRIPT file or piped input, runs it and prints the transcript.',
+  details: `Each line of a script is a shell command, except for:
+  +30s     advance the simulated time
+  ^C  ^D   press Ctrl-C or Ctrl-D; the command before it is not waited for
+  # …      a comment
+A transcript is also a valid script: its commands run again, and its old output is ignored.
+The exit code is that of the last command.`,
   flags: {
-    speed: {
-      value: 'X',
-      default: '1',
-      help: 'At a terminal: how many seconds pass in the cluster for each on the wall.',
-    },
+    speed: { value: 'X', default: '1', help: 'Simulated seconds per real second, in an interactive shell.' },
     ...WORLD_FLAGS,
   },
   maxPositionals: 1,
+  completion: 'file',
   run,
 }

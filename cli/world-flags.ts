@@ -1,23 +1,25 @@
-/** The world that a command begins with: a preset of a name, and a seed. */
+/** The flags that select the initial world of a command: a preset and a seed. */
 import { DEFAULT_PRESET, PRESETS, presetWorld } from '../engine/cluster/presets/named.ts'
 import type { World } from '../engine/cluster/world.ts'
 import '../engine/parts/index.ts'
 import type { Millis } from '../engine/std/time.ts'
 import { type Flag, type ParsedArgs, UsageError } from './command.ts'
+import { unknownName } from './suggest.ts'
 
 export const WORLD_FLAGS: Readonly<Record<'preset' | 'seed', Flag>> = {
   preset: {
     value: 'NAME',
     default: DEFAULT_PRESET,
-    help: `The cluster to begin with: ${Object.keys(PRESETS).join(', ')}.`,
+    completion: Object.keys(PRESETS),
+    help: `The initial cluster: ${Object.keys(PRESETS).join(', ')}.`,
   },
-  seed: { value: 'N', default: '1', help: 'The same seed and the same input give the same result.' },
+  seed: { value: 'N', default: '1', help: 'The random seed. The same seed and input give the same result.' },
 }
 
 export const PAGE_FLAG: Flag = {
   value: 'URL',
   default: 'http://127.0.0.1:4321/playground/',
-  help: 'The playground page that links to counterexamples open.',
+  help: 'The playground URL to use in links to counterexamples.',
 }
 
 export const seedOf = (args: ParsedArgs): number => args.number('seed', { min: 0, max: 2 ** 32 - 1 })
@@ -25,7 +27,7 @@ export const seedOf = (args: ParsedArgs): number => args.number('seed', { min: 0
 export function presetOf(args: ParsedArgs): string {
   const name = args.text('preset') ?? DEFAULT_PRESET
   if (Object.hasOwn(PRESETS, name)) return name
-  throw new UsageError(`there is no preset "${name}". There are: ${Object.keys(PRESETS).join(', ')}`)
+  throw new UsageError(unknownName('preset', name, Object.keys(PRESETS)))
 }
 
 export const createWorld = (args: ParsedArgs, now?: Millis): World => presetWorld(presetOf(args), seedOf(args), now)!

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs'
 import { join, resolve, sep } from 'node:path'
 import type { FileInfo, FileTree } from '../../engine/check/sources/file-tree.ts'
+import { decodeText } from '../../engine/check/sources/text.ts'
 import { YAML_LIMIT } from '../../engine/std/yaml.ts'
 import { UsageError } from '../command.ts'
 
@@ -45,9 +46,9 @@ function readFile(path: string): ManifestFile {
     throw new UsageError(
       `"${path}" has ${Math.ceil(size / MEBIBYTE)} MiB; more than ${YAML_LIMIT / MEBIBYTE} MiB is not read. Split it, or leave it out`,
     )
-  const text = explained(path, () => readFileSync(path, 'utf8'))
-  if (text.includes('\0')) throw new UsageError(`"${path}" is not a text`)
-  return { path, text }
+  const text = decodeText(explained(path, () => readFileSync(path)))
+  if (text === undefined) throw new UsageError(`"${path}" is not a text file`)
+  return { path: withForwardSlashes(path), text }
 }
 
 export function manifestFiles(names: readonly string[]): readonly ManifestFile[] {

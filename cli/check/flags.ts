@@ -1,4 +1,5 @@
 /** The flags of `kubefold check`, and how their values are read. */
+import { GROUPS, LINTS } from '../../engine/check/lints/lints.ts'
 import { similarName } from '../../engine/check/manifests/similar-name.ts'
 import { SCENARIO_NAMES, type ScenarioName } from '../../engine/check/scenarios/result.ts'
 import { MAX_RUNS } from '../../engine/check/spec/check-file.ts'
@@ -10,27 +11,51 @@ import { PAGE_FLAG, WORLD_FLAGS } from '../world-flags.ts'
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = {
   scenarios: {
     value: 'NAMES',
+    isList: true,
+    completion: ['all', 'none', ...SCENARIO_NAMES],
     help: `Scenarios to run, separated by commas: all, none, ${SCENARIO_NAMES.join(', ')}.`,
   },
   static: { help: 'Only decode, validate and lint. Nothing is simulated, and Checks are not run.' },
-  config: { value: 'FILE', help: 'The Config to use instead of the nearest kubefold.yaml.' },
-  exclude: { value: 'PATTERN', isRepeatable: true, help: 'Skip files and folders, in .gitignore syntax.' },
-  values: { value: 'FILE', isRepeatable: true, help: 'A values file for Helm charts.' },
+  config: { value: 'FILE', completion: 'file', help: 'The Config to use instead of the nearest kubefold.yaml.' },
+  exclude: {
+    value: 'PATTERN',
+    completion: 'file',
+    isRepeatable: true,
+    help: 'Skip files and folders, in .gitignore syntax.',
+  },
+  values: { value: 'FILE', completion: 'file', isRepeatable: true, help: 'A values file for Helm charts.' },
   set: { value: 'KEY=VALUE', isRepeatable: true, help: 'A value for Helm charts, as for helm --set.' },
   namespace: { value: 'NAME', help: 'The namespace of Helm releases and of objects that specify none.' },
   nodes: { value: 'N', help: 'Use N nodes with 2 CPUs and 4 GiB each instead of inferring the nodes.' },
   timeout: { value: 'TIME', default: '15m', help: 'How long to wait for readiness, in simulated time.' },
   seed: WORLD_FLAGS.seed,
-  lint: { value: 'NAMES', help: 'Turn lints or groups on and off: all,latest-tag=off.' },
+  lint: {
+    value: 'NAMES',
+    isList: true,
+    completion: ['all', ...Object.keys(GROUPS), ...LINTS.map(({ name }) => name)],
+    help: 'Turn lints or groups on and off: all,latest-tag=off.',
+  },
   'list-lints': { help: 'List the lints. A star marks those that are on by default.' },
   strict: { help: 'Fail on warnings too.' },
   'no-assumptions': { help: 'Report every assumption as an error.' },
   'allow-inconclusive': { help: 'Exit with 0 instead of 4 if the result is inconclusive.' },
+  'allow-empty': { help: 'Pass instead of exiting with 2 if the paths contain no Kubernetes objects.' },
   runs: { value: 'N', help: 'The number of runs of each Check, instead of its spec.runs.' },
-  each: { value: 'FILES', help: 'Run the Checks against each of these files in place of their own manifests.' },
+  each: {
+    value: 'FILES',
+    isList: true,
+    completion: 'file',
+    help: 'Run the Checks against each of these files in place of their own manifests.',
+  },
   page: PAGE_FLAG,
   json: { help: 'Print the report as JSON.' },
-  report: { value: 'FILES', help: 'Also write reports, separated by commas: .sarif, .xml (JUnit), .md or .json.' },
+  report: {
+    value: 'FILES',
+    isRepeatable: true,
+    isList: true,
+    completion: 'file',
+    help: 'Also write reports, separated by commas: .sarif, .xml (JUnit), .md or .json.',
+  },
   verbose: { help: 'Print every warning, assumption and skipped file in full.' },
 }
 

@@ -29,6 +29,8 @@ export interface RunOptions extends SourceOptions {
   readonly scenarios: readonly ScenarioName[] | undefined
   readonly isStatic: boolean
   readonly forbidsAssumptions: boolean
+  /** Input without Kubernetes objects passes instead of being a usage error. */
+  readonly allowsEmpty?: boolean
   /** The page that the link to a counterexample opens. */
   readonly page: string
 }
@@ -75,7 +77,7 @@ export async function runCheckCommand(options: RunOptions): Promise<Report> {
   const progress = startProgress()
   const onProgress = (text: string): void => progress.update(() => text)
   const sources = loadSources(diskFiles, options)
-  requireInput(sources, options.paths)
+  if (!options.allowsEmpty) requireInput(sources, options.paths)
   const { environment, findings } = loadEnvironment(config, nodeCount)
   const applications = [...sources.applications, ...(isStatic ? sources.checkFiles.map(besideCheck) : [])].map(
     (one) => ({ ...one, builtImages: builtImages(diskFiles, one.path) }),

@@ -1,4 +1,4 @@
-/** The worlds that runs begin in: a cluster with something running in it, and how one got there, so that a page can get there too. */
+/** The initial world of a run, a cluster with one Deployment, as a history that the playground can replay. */
 import { calmIn, sceneOf } from '../../engine/check/arbitraries.ts'
 import type { Found } from '../../engine/check/search.ts'
 import { beginHistory, doNow, type History, passTime, type Shared, sharedFrom } from '../../engine/cluster/history.ts'
@@ -7,37 +7,37 @@ import { type Millis, minutes } from '../../engine/std/time.ts'
 
 export const DEPLOYMENTS: readonly string[] = ['web']
 
-const SETTING_UP = ['kubectl apply -f web.yaml']
+const SETUP_COMMANDS = ['kubectl apply -f web.yaml']
 
-/** How long the application is given before anything happens to it. */
-const UNDISTURBED: Millis = minutes(1)
+/** How long the application runs before the first fault. */
+const WARM_UP: Millis = minutes(1)
 
-const known = new Map<string, History>()
+const cache = new Map<string, History>()
 
-export function beginning(preset: string, seed: number): History {
+export function initialHistory(preset: string, seed: number): History {
   const name = `${preset} ${seed}`
-  const found = known.get(name)
+  const found = cache.get(name)
   if (found) return found
-  const begun = beginHistory(preset, seed, presetWorld(preset, seed)!)
-  const typed = SETTING_UP.reduce(
+  const empty = beginHistory(preset, seed, presetWorld(preset, seed)!)
+  const typed = SETUP_COMMANDS.reduce(
     (history, line) => doNow(history, { type: 'line/entered', terminal: 'main', line }),
-    begun,
+    empty,
   )
-  const made = passTime(typed, typed.world.now + UNDISTURBED)
-  known.set(name, made)
-  return made
+  const warmedUp = passTime(typed, typed.world.now + WARM_UP)
+  cache.set(name, warmedUp)
+  return warmedUp
 }
 
-/** A run that was found, as a link carries it: up to where the property did not hold. */
+/** A counterexample in the form of a share link, up to the moment of the violation. */
 export function sharedRun(preset: string, { seed, plan, broken }: Found): Shared {
-  let history = beginning(preset, seed)
+  let history = initialHistory(preset, seed)
   const scene = sceneOf(history.world, DEPLOYMENTS)
   const until = broken[0]?.at ?? history.world.now
   for (const { after, fact } of plan) {
     if (history.world.now + after > until) break
     history = doNow(passTime(history, history.world.now + after), fact)
   }
-  const planned = plan.reduce((time, { after }) => time + after, beginning(preset, seed).world.now)
+  const planned = plan.reduce((time, { after }) => time + after, initialHistory(preset, seed).world.now)
   if (planned <= until) history = calmIn(scene).reduce((reached, fact) => doNow(reached, fact), history)
   return { ...sharedFrom(history), until: Math.max(until, history.world.now) }
 }

@@ -1,9 +1,10 @@
-/** What a search did and found, for people and for programs. */
+/** The result of `kubefold explore`, as text and as JSON. */
 import { type Property, sentenceOf } from '../../engine/check/property.ts'
 import { type SearchReport, tell } from '../../engine/check/search.ts'
 import type { Shared } from '../../engine/cluster/history.ts'
 import { linkFor } from '../../lessons/site/page/link.ts'
 import { columns } from '../command.ts'
+import { shellWord } from '../shell-word.ts'
 
 export interface Exploration {
   readonly report: SearchReport
@@ -11,60 +12,58 @@ export interface Exploration {
   readonly seconds: number
   readonly preset: string
   readonly seed: number
-  /** As many as were asked for; what is made small afterwards comes on top. */
+  /** The value of `--runs`. It does not include the runs for shrinking. */
   readonly runs: number
   readonly only: string | undefined
   readonly page: string
   readonly shared: Shared | undefined
 }
 
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
-
-/** Finds the same again. */
+/** The command that reproduces the result. */
 function commandFor({ runs, preset, seed, only }: Exploration): string {
-  const words = ['npx kubefold explore', `--preset ${preset}`, `--seed ${seed}`, `--runs ${runs}`]
-  return [...words, ...(only === undefined ? [] : [`--only ${quoted(only)}`])].join(' ')
+  const words = ['kubefold explore', `--preset ${preset}`, `--seed ${seed}`, `--runs ${runs}`]
+  return [...words, ...(only === undefined ? [] : [`--only ${shellWord(only)}`])].join(' ')
 }
 
-interface Seen {
+interface Coverage {
   readonly sentence: string
   readonly runs: number
 }
 
-const coverage = ({ report, properties }: Exploration): readonly Seen[] =>
+const coverage = ({ report, properties }: Exploration): readonly Coverage[] =>
   properties
     .filter((property) => 'sometimes' in property)
     .map((property) => ({ sentence: sentenceOf(property), runs: report.seen[sentenceOf(property)] ?? 0 }))
 
 const rounded = (value: number): number => Math.round(value * 10) / 10
 
-function paceOf({ report, seconds }: Exploration): string {
-  return `${report.runs} runs and ${report.facts} facts in ${rounded(seconds)} s: ${rounded(report.runs / seconds)} runs a second`
+function throughputText({ report, seconds }: Exploration): string {
+  return `${report.runs} runs and ${report.facts} facts in ${rounded(seconds)} s: ${rounded(report.runs / seconds)} runs per second`
 }
 
 function coverageText(exploration: Exploration): string {
   const rows = coverage(exploration).map(
     ({ sentence, runs }) => [runs === 0 ? 'never' : `${runs} runs`, sentence] as const,
   )
-  return rows.length === 0 ? '' : `What was reached:\n${columns(rows)}`
+  return rows.length === 0 ? '' : `Coverage:\n${columns(rows)}`
 }
 
 async function foundText(exploration: Exploration): Promise<string> {
   const { report, shared, page } = exploration
   if (!report.found) {
     const count = exploration.properties.filter((property) => !('sometimes' in property)).length
-    return `No violation of ${count} properties was found in what was searched.`
+    return `No violation found (${count} ${count === 1 ? 'property' : 'properties'} checked).`
   }
   const link = shared ? await linkFor(shared, page) : ''
   return [
     tell(report.found),
-    `Made small in ${report.found.shrinks} steps. To find it again:\n  ${commandFor(exploration)}`,
-    `To see it:\n  ${link}`,
+    `Shrunk in ${report.found.shrinks} steps. To reproduce it:\n  ${commandFor(exploration)}`,
+    `To replay it in the browser:\n  ${link}`,
   ].join('\n\n')
 }
 
 export const explorationText = async (exploration: Exploration): Promise<string> =>
-  [await foundText(exploration), coverageText(exploration), paceOf(exploration)].filter(Boolean).join('\n\n')
+  [await foundText(exploration), coverageText(exploration), throughputText(exploration)].filter(Boolean).join('\n\n')
 
 export async function explorationJson(exploration: Exploration) {
   const { report, seconds, shared, page, seed, preset } = exploration

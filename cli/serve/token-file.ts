@@ -1,15 +1,15 @@
 /**
- * The file of static tokens: a line for each, `token,user,uid,"group1,group2"`.
+ * The static token file. Each line is `token,user,uid,"group1,group2"`.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/authentication/token/tokenfile/tokenfile.go
  */
-import { readFileSync } from 'node:fs'
 import type { User } from '../../engine/apiserver/request.ts'
 import { UsageError } from '../command.ts'
+import { readTextFile } from '../text-file.ts'
 
 const CELL = /\s*(?:"((?:[^"]|"")*)"|([^,"]*))\s*(,|$)/gy
 
-/** The cells of a line of CSV; undefined when a quotation mark stands where none may. */
+/** The fields of a CSV line, or undefined if a quotation mark is misplaced. */
 export function cellsOf(line: string): readonly string[] | undefined {
   const cells: string[] = []
   CELL.lastIndex = 0
@@ -21,7 +21,7 @@ export function cellsOf(line: string): readonly string[] | undefined {
   }
 }
 
-const LEAST_CELLS = 3
+const MIN_CELLS = 3
 
 function userFrom([, name = '', uid = '', groups = '']: readonly string[]): User {
   const named = groups
@@ -36,20 +36,13 @@ export function readTokens(text: string, path: string): ReadonlyMap<string, User
   text.split(/\r?\n/).forEach((line, index) => {
     if (line.trim() === '' || line.startsWith('#')) return
     const cells = cellsOf(line)
-    if (!cells) throw new UsageError(`${path}:${index + 1}: this is no CSV: a quotation mark is out of place`)
-    if (cells.length < LEAST_CELLS || !cells[0] || !cells[1])
-      throw new UsageError(`${path}:${index + 1}: a line is token,user,uid or token,user,uid,"group1,group2"`)
+    if (!cells) throw new UsageError(`${path}:${index + 1}: invalid CSV: misplaced quotation mark`)
+    if (cells.length < MIN_CELLS || !cells[0] || !cells[1])
+      throw new UsageError(`${path}:${index + 1}: expected token,user,uid or token,user,uid,"group1,group2"`)
     tokens.set(cells[0], userFrom(cells))
   })
   return tokens
 }
 
-export function readTokenFile(path: string): ReadonlyMap<string, User> {
-  let text: string
-  try {
-    text = readFileSync(path, 'utf8')
-  } catch (error) {
-    throw new UsageError(`the token file cannot be read: ${(error as Error).message}`)
-  }
-  return readTokens(text, path)
-}
+export const readTokenFile = (path: string): ReadonlyMap<string, User> =>
+  readTokens(readTextFile(path, 'the token file'), path)

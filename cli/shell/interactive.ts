@@ -1,7 +1,7 @@
 /**
- * A person at the terminal: lines are edited here, with a history and completion, and the cluster lives in real time behind them.
+ * The interactive shell: line editing, history and completion, on a cluster that runs in real time.
  *
- * Left out: the size of the window; programs that want each key.
+ * Left out: the window size; programs that read single keys.
  */
 import { createInterface, type Interface } from 'node:readline'
 import type { Fact } from '../../engine/cluster/fact.ts'
@@ -12,118 +12,118 @@ import { complete } from '../../lessons/site/worker/complete.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { askedIn, isQuiet, lastCode, printedReader, type Reader, TERMINAL } from './printed.ts'
 
-/** What goes on between the person and the cluster. */
-interface Sitting {
+/** The state of an interactive session. */
+interface Session {
   readonly live: LiveWorld
   readonly reader: Reader
-  /** Ends it, with a code. */
-  readonly leave: (code: number) => void
+  /** Ends the session with an exit code. */
+  readonly exit: (code: number) => void
   editor: Interface | undefined
   history: string[]
-  /** The prompt behind which a line is being edited. */
+  /** The prompt of the line that is being edited. */
   prompt: string | undefined
-  /** Lines and keys that the editor has shown, and the world has not told yet. */
+  /** The number of lines and keys that the editor has echoed and the simulated terminal has not. */
   shown: number
 }
 
-const happen = ({ live }: Sitting, fact: Fact): void => live.change((world: World) => [act(world, fact), undefined])
+const dispatch = ({ live }: Session, fact: Fact): void => live.change((world: World) => [act(world, fact), undefined])
 
-const press = (sitting: Sitting, which: 'interrupt' | 'endOfInput'): void =>
-  happen(sitting, { type: 'key/pressed', terminal: TERMINAL, press: which })
+const press = (session: Session, which: 'interrupt' | 'endOfInput'): void =>
+  dispatch(session, { type: 'key/pressed', terminal: TERMINAL, press: which })
 
-/** What one is asked with: by the terminal itself, or by a shell in a container. */
+/** The current prompt, of the terminal or of a shell in a container. */
 const promptIn = (world: World): string | undefined =>
   isQuiet(world) ? promptOf(terminalOf(world, TERMINAL)) : askedIn(world)
 
 const CLEAR_LINE = '\r\u001b[K'
 
 /** Prints what is new above the line that is being edited, and prompts when nothing runs. */
-function show(sitting: Sitting): void {
-  const world = sitting.live.now()
-  const pieces = sitting.reader.take(world)
-  if (pieces.length > 0 && sitting.prompt !== undefined) process.stdout.write(CLEAR_LINE)
+function show(session: Session): void {
+  const world = session.live.now()
+  const pieces = session.reader.take(world)
+  if (pieces.length > 0 && session.prompt !== undefined) process.stdout.write(CLEAR_LINE)
   for (const { stream, text } of pieces) (stream === 'stderr' ? process.stderr : process.stdout).write(text)
-  if (pieces.length > 0) sitting.prompt = undefined
+  if (pieces.length > 0) session.prompt = undefined
   const prompt = promptIn(world)
-  if (prompt === undefined || prompt === sitting.prompt) return
-  sitting.prompt = prompt
-  sitting.editor?.setPrompt(prompt)
-  sitting.editor?.prompt(true)
+  if (prompt === undefined || prompt === session.prompt) return
+  session.prompt = prompt
+  session.editor?.setPrompt(prompt)
+  session.editor?.prompt(true)
 }
 
-const LEAVE = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/
+const EXIT_COMMAND = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/
 
-function onLine(sitting: Sitting, line: string): void {
-  const world = sitting.live.now()
-  const left = isQuiet(world) ? LEAVE.exec(line) : null
-  if (left) return sitting.leave(Number(left[1] ?? lastCode(world)))
-  sitting.prompt = undefined
-  sitting.shown++
-  sitting.editor?.setPrompt('')
-  happen(sitting, { type: 'line/entered', terminal: TERMINAL, line })
-  show(sitting)
+function onLine(session: Session, line: string): void {
+  const world = session.live.now()
+  const left = isQuiet(world) ? EXIT_COMMAND.exec(line) : null
+  if (left) return session.exit(Number(left[1] ?? lastCode(world)))
+  session.prompt = undefined
+  session.shown++
+  session.editor?.setPrompt('')
+  dispatch(session, { type: 'line/entered', terminal: TERMINAL, line })
+  show(session)
 }
 
-/** Ctrl-D ends what a program reads; where none runs, it ends the sitting. */
-function onClose(sitting: Sitting, closed: Interface): void {
-  if (closed !== sitting.editor) return
-  const world = sitting.live.now()
+/** Ctrl-D closes the input of the running program. At the prompt, it ends the session. */
+function onClose(session: Session, closed: Interface): void {
+  if (closed !== session.editor) return
+  const world = session.live.now()
   if (isQuiet(world)) {
     process.stdout.write('\n')
-    return sitting.leave(lastCode(world))
+    return session.exit(lastCode(world))
   }
-  openEditor(sitting)
+  openEditor(session)
   process.stdout.write('\n')
-  sitting.prompt = undefined
-  press(sitting, 'endOfInput')
+  session.prompt = undefined
+  press(session, 'endOfInput')
 }
 
-function onInterrupt(sitting: Sitting): void {
+function onInterrupt(session: Session): void {
   process.stdout.write('^C\n')
-  sitting.editor?.write(null, { ctrl: true, name: 'u' })
-  sitting.prompt = undefined
-  sitting.shown++
-  press(sitting, 'interrupt')
-  show(sitting)
+  session.editor?.write(null, { ctrl: true, name: 'u' })
+  session.prompt = undefined
+  session.shown++
+  press(session, 'interrupt')
+  show(session)
 }
 
 const completions =
-  ({ live }: Sitting) =>
+  ({ live }: Session) =>
   (line: string): [string[], string] => {
     const { from, words, open } = complete(live.now(), line)
     return [words.map((word) => (words.length === 1 && !open ? `${word} ` : word)), line.slice(from)]
   }
 
-const MOST_REMEMBERED = 1000
+const HISTORY_SIZE = 1000
 
-function openEditor(sitting: Sitting): void {
+function openEditor(session: Session): void {
   const { stdin: input, stdout: output } = process
-  const { history } = sitting
-  const completer = completions(sitting)
-  const editor = createInterface({ input, output, completer, history, prompt: '', historySize: MOST_REMEMBERED })
-  sitting.editor = editor
-  editor.on('line', (line) => onLine(sitting, line))
+  const { history } = session
+  const completer = completions(session)
+  const editor = createInterface({ input, output, completer, history, prompt: '', historySize: HISTORY_SIZE })
+  session.editor = editor
+  editor.on('line', (line) => onLine(session, line))
   editor.on('history', (lines) => {
-    sitting.history = lines
+    session.history = lines
   })
-  editor.on('SIGINT', () => onInterrupt(sitting))
-  editor.on('close', () => onClose(sitting, editor))
+  editor.on('SIGINT', () => onInterrupt(session))
+  editor.on('close', () => onClose(session, editor))
 }
 
-/** Resolves with the code that the person leaves with. */
-export function sitDown(live: LiveWorld): Promise<number> {
+/** Resolves with the exit code of the shell. */
+export function runInteractive(live: LiveWorld): Promise<number> {
   return new Promise((resolve) => {
-    const leave = (code: number): void => {
+    const exit = (code: number): void => {
       stopListening()
-      const { editor } = sitting
-      sitting.editor = undefined
+      const { editor } = session
+      session.editor = undefined
       editor?.close()
       resolve(code)
     }
-    const reader = printedReader(live.now(), () => sitting.shown > 0 && sitting.shown-- > 0)
-    const sitting: Sitting = { live, reader, leave, editor: undefined, history: [], prompt: undefined, shown: 0 }
-    const stopListening = live.listen(() => show(sitting))
-    openEditor(sitting)
-    show(sitting)
+    const reader = printedReader(live.now(), () => session.shown > 0 && session.shown-- > 0)
+    const session: Session = { live, reader, exit, editor: undefined, history: [], prompt: undefined, shown: 0 }
+    const stopListening = live.listen(() => show(session))
+    openEditor(session)
+    show(session)
   })
 }

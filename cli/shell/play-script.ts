@@ -1,4 +1,4 @@
-/** Plays a script at the terminal of a world, as fast as the machine can, and prints the transcript. */
+/** Runs a script in the terminal of a world as fast as possible, and prints the transcript. */
 
 import { act, run } from '../../engine/cluster/run.ts'
 import { promptOf, waitsForLine } from '../../engine/cluster/terminal.ts'
@@ -11,14 +11,14 @@ import { endsByKey, type ScriptStep } from './script.ts'
 
 export interface Played {
   readonly world: World
-  /** Of the last command, as a shell ends with it. */
+  /** The exit code of the last command. */
   readonly code: number
 }
 
-/** A command that runs on for so long is ended. */
-const LONGEST: Millis = hours(1)
+/** A command that runs longer is interrupted. */
+const COMMAND_TIMEOUT: Millis = hours(1)
 
-const FACTS_AT_A_TIME = 500
+const BATCH_SIZE = 500
 
 const isContinued = (world: World): boolean => promptOf(terminalOf(world, TERMINAL)) === '> '
 
@@ -29,19 +29,19 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
     if (text !== '') isAtStart = text.endsWith('\n')
     write(text)
   }
-  /** What is typed begins a line, wherever the last answer ended: so a transcript can be played again. */
+  /** A command always starts a new line, so that the transcript can be run again. */
   const printStep = (text: string) => print(`${isAtStart ? '' : '\n'}${text}\n`)
   const progress = startProgress()
   let world = begin
   const show = () => {
     for (const { text } of reader.take(world)) print(text)
   }
-  /** Until an instant, or until the command in front has ended where that is waited for. */
+  /** Advances the simulation to `until`, or until `isOver` returns true. */
   const pass = (until: Millis, isOver: () => boolean) => {
     while (!isOver() && (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) <= until) {
-      world = run(world, until, isOver === NEVER ? FACTS_AT_A_TIME : 1)
+      world = run(world, until, isOver === NEVER ? BATCH_SIZE : 1)
       show()
-      progress.update(() => `${Math.round(world.now / 1000)} s into the cluster's time…`)
+      progress.update(() => `${Math.round(world.now / 1000)} s simulated…`)
     }
     if (!isOver()) world = run(world, until)
     show()
@@ -53,10 +53,10 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
     show()
     if (!isWaitedFor || isPending(world) || isQuiet(world)) return
     const isReady = () => isQuiet(world) || waitsForLine(terminalOf(world, TERMINAL), world.now)
-    pass(world.now + LONGEST, isReady)
+    pass(world.now + COMMAND_TIMEOUT, isReady)
     if (isReady()) return
     process.stderr.write(
-      `kubefold shell: \`${line}\` runs on after an hour and is interrupted; write ^C where it is to end\n`,
+      `kubefold shell: \`${line}\` was interrupted after one simulated hour. Add a line with ^C where it should stop\n`,
     )
     world = act(world, { type: 'key/pressed', terminal: TERMINAL, press: 'interrupt' })
   }

@@ -1,7 +1,6 @@
 /**
- * A script for the terminal: lines to type, `+30s` to let time pass, `^C` and `^D` to press, `#` to remark on something. A transcript is
- * a script too: where lines begin with `$ `, those are typed and what was printed between them is passed over, so a transcript played
- * again gives the transcript of today.
+ * Parses a shell script: commands, `+30s` to advance time, `^C` and `^D` for those keys, and `#` comments. If any line starts with `$ `,
+ * the text is a transcript: only the lines with a prompt are commands, and the output between them is ignored.
  */
 import { TYPED_INSIDE } from '../../engine/cluster/terminal.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
@@ -11,8 +10,8 @@ export type ScriptStep =
   | { readonly do: 'type'; readonly text: string }
   | { readonly do: 'wait'; readonly time: Millis; readonly text: string }
   | { readonly do: 'press'; readonly press: 'interrupt' | 'endOfInput'; readonly text: string }
-  /** Inside of a text that goes on, as between `<<EOF` and `EOF`, it is typed. */
-  | { readonly do: 'remark'; readonly text: string }
+  /** Inside a multi-line command, such as a here-document, the line is typed like any other. */
+  | { readonly do: 'comment'; readonly text: string }
 
 const PRESSES: Readonly<Record<string, 'interrupt' | 'endOfInput'>> = { '^C': 'interrupt', '^D': 'endOfInput' }
 
@@ -24,11 +23,11 @@ function specialStep(line: string): ScriptStep | undefined {
   if (press) return { do: 'press', press, text }
   const time = /^\+\S+$/.test(text) ? parseDuration(text.slice(1)) : undefined
   if (typeof time === 'number') return { do: 'wait', time, text }
-  return text === '' || text.startsWith('#') ? { do: 'remark', text: line } : undefined
+  return text === '' || text.startsWith('#') ? { do: 'comment', text: line } : undefined
 }
 
 export function readScript(text: string): readonly ScriptStep[] {
-  const lines = text.replace(/\n$/, '').split(/\r?\n/)
+  const lines = text.replace(/\r?\n$/, '').split(/\r?\n/)
   const isTranscript = lines.some((line) => line.startsWith('$ '))
   return lines.flatMap((line): readonly ScriptStep[] => {
     const special = specialStep(line)
@@ -39,8 +38,8 @@ export function readScript(text: string): readonly ScriptStep[] {
   })
 }
 
-/** Whether the next thing to happen, time aside, is a key that ends what runs. */
+/** Whether the next step, apart from waits and comments, is Ctrl-C or Ctrl-D. */
 export function endsByKey(steps: readonly ScriptStep[], after: number): boolean {
-  const next = steps.slice(after + 1).find((step) => step.do !== 'wait' && step.do !== 'remark')
+  const next = steps.slice(after + 1).find((step) => step.do !== 'wait' && step.do !== 'comment')
   return next?.do === 'press'
 }

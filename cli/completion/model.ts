@@ -1,0 +1,16 @@
+/** The input of the completion script generators, derived from the flag tables. */
+import { type Completion, type Flag, flagsOf, type Subcommand } from '../command.ts'
+
+export interface CommandModel {
+  readonly name: string
+  readonly summary: string
+  readonly flags: readonly (Flag & { readonly name: string })[]
+  readonly completion: Completion | undefined
+}
+
+export const modelOf = (command: Subcommand, summary: string): CommandModel => ({
+  name: command.name,
+  summary,
+  flags: Object.entries(flagsOf(command)).map(([name, flag]) => ({ ...flag, name })),
+  completion: command.completion,
+})

@@ -1,0 +1,45 @@
+/** The completion script for zsh. It works both when sourced and as a file `_kubefold` in `$fpath`. */
+import type { Completion } from '../command.ts'
+import { shellWord } from '../shell-word.ts'
+import type { CommandModel } from './model.ts'
+
+function action(completion: Completion | undefined, isList = false): string {
+  if (completion === undefined) return ' '
+  if (completion === 'folder') return '_files -/'
+  if (completion === 'file') return isList ? '_sequence _files' : '_files'
+  return isList ? `_sequence compadd - ${completion.join(' ')}` : `(${completion.join(' ')})`
+}
+
+const escaped = (text: string): string => text.replace(/[\\[\]:]/g, '\\$&')
+
+function flagSpec({ name, value, help, completion, isList, isRepeatable }: CommandModel['flags'][number]): string {
+  const argument = value ? `:${escaped(value)}:${action(completion, isList)}` : ''
+  return `${isRepeatable ? '*' : ''}--${name}${value ? '=' : ''}[${escaped(help)}]${argument}`
+}
+
+function commandCase({ name, flags, completion }: CommandModel): string {
+  const specs = [...flags.map(flagSpec), ...(completion ? [`*:argument:${action(completion)}`] : [])]
+  return `    ${name}) _arguments \\\n${specs.map((spec) => `      ${shellWord(spec)}`).join(' \\\n')} ;;`
+}
+
+export const zshScript = (commands: readonly CommandModel[]): string => `#compdef kubefold
+
+_kubefold() {
+  if (( CURRENT == 2 )); then
+    local -a subcommands=(
+      ${commands.map(({ name, summary }) => shellWord(`${name}:${summary}`)).join('\n      ')}
+    )
+    if [[ $PREFIX == -* ]]; then compadd -- --help --version
+    else _describe command subcommands; fi
+    return
+  fi
+  shift words
+  (( CURRENT-- ))
+  case $words[1] in
+${commands.map(commandCase).join('\n')}
+  esac
+}
+
+if [[ $funcstack[1] == _kubefold ]]; then _kubefold "$@"
+else compdef _kubefold kubefold; fi
+`
