@@ -11,6 +11,7 @@ import {
   cluster as newCluster,
   type World,
 } from '../engine/index.ts'
+import { installedDescriptions } from '../scripts/generate/descriptions.ts'
 
 /** Written down by the build: bringing it up would take every file of tests a tenth of a second. */
 declare const USUAL_WORLD: string
@@ -27,11 +28,6 @@ export function cluster(options: ClusterOptions = {}): Cluster {
 
 let texts: ReturnType<Parameters<typeof lendDescriptions>[0]> | undefined
 
-lendDescriptions(() => {
-  // A bundler for browsers must not find an import of Node here.
-  const files = globalThis.process?.getBuiltinModule?.('node:fs')
-  texts ??= files ? JSON.parse(files.readFileSync(new URL('./descriptions.json', import.meta.url), 'utf8')) : {}
-  return texts!
-})
+lendDescriptions(() => (texts ??= installedDescriptions()))
 
 export * from '../engine/index.ts'

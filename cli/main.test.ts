@@ -1,5 +1,4 @@
 import { execFileSync } from 'node:child_process'
-import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
@@ -20,5 +19,4 @@ test('what is built of the sources says what they say', () => {
   const built = said(at('./bin/kubefold.js'))
   expect(built).toContain('FIELD: nodeName <string>')
   expect(built).toBe(said(MAIN))
-  expect(readdirSync(at('../dist')).filter((name) => name.startsWith('program-'))).toHaveLength(1)
 })

@@ -1,10 +1,14 @@
-/** Serves the built site on loopback: files and nothing else, from one folder and nowhere above it. */
+/** A static file server for the built course. It listens on loopback only and serves nothing outside its root folder. */
 import { createReadStream, statSync } from 'node:fs'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { extname, join, normalize, sep } from 'node:path'
+import { extname, join, relative, sep } from 'node:path'
 
-const TYPES: Readonly<Record<string, string>> = {
+export const MAX_PORT = 65_535
+
+const PORTS_TO_TRY = 100
+
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -14,28 +18,27 @@ const TYPES: Readonly<Record<string, string>> = {
   '.xml': 'application/xml',
 }
 
-const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() ?? false
-
-function pathIn(root: string, url: string): string | undefined {
-  let path: string
+/** Undefined also for a URL that cannot name a file: a bad escape, a null byte, a name that is too long. */
+function fileFor(root: string, url: string): string | undefined {
   try {
-    path = normalize(join(root, decodeURIComponent(new URL(url, 'http://localhost').pathname)))
+    const path = join(root, decodeURIComponent(new URL(url, 'http://localhost').pathname))
+    if (path !== root && !path.startsWith(root + sep)) return undefined
+    return [path, join(path, 'index.html')].find((each) => statSync(each).isFile())
   } catch {
     return undefined
   }
-  if (path !== root && !path.startsWith(root + sep)) return undefined
-  return [path, join(path, 'index.html')].find(isFile)
 }
 
-function send(root: string, request: IncomingMessage, response: ServerResponse): void {
+function respond(root: string, request: IncomingMessage, response: ServerResponse): void {
   if (request.method !== 'GET' && request.method !== 'HEAD') {
     response.writeHead(405, { allow: 'GET, HEAD' }).end()
     return
   }
-  const found = pathIn(root, request.url ?? '/')
+  const found = fileFor(root, request.url ?? '/')
   const path = found ?? join(root, '404.html')
-  const type = TYPES[extname(path)] ?? 'application/octet-stream'
-  const caching = path.includes(`${sep}_astro${sep}`) ? 'public, max-age=31536000, immutable' : 'no-cache'
+  const type = CONTENT_TYPES[extname(path)] ?? 'application/octet-stream'
+  const isHashed = relative(root, path).startsWith(`_astro${sep}`)
+  const caching = isHashed ? 'public, max-age=31536000, immutable' : 'no-cache'
   response.writeHead(found ? 200 : 404, { 'content-type': type, 'cache-control': caching })
   if (request.method === 'HEAD') response.end()
   else
@@ -44,27 +47,30 @@ function send(root: string, request: IncomingMessage, response: ServerResponse):
       .pipe(response)
 }
 
-const listening = (server: Server, port: number): Promise<boolean> =>
-  new Promise((settle, fail) => {
-    server.once('error', (error: NodeJS.ErrnoException) => (error.code === 'EADDRINUSE' ? settle(false) : fail(error)))
-    server.listen(port, '127.0.0.1', () => settle(true))
+/** Resolves to false if the port is in use. */
+const tryListen = (server: Server, port: number): Promise<boolean> =>
+  new Promise((resolve, reject) => {
+    server.once('error', (error: NodeJS.ErrnoException) =>
+      error.code === 'EADDRINUSE' ? resolve(false) : reject(error),
+    )
+    server.listen(port, '127.0.0.1', () => resolve(true))
   })
+
+const close = (server: Server): Promise<void> =>
+  new Promise((resolve) => server.close(() => resolve()).closeAllConnections())
 
 export interface Serving {
   readonly address: string
   readonly close: () => Promise<void>
 }
 
-/** On the first free port from `port` on; any free one for 0. */
-export async function serveSite(root: string, port: number): Promise<Serving> {
-  for (let at = port; at < port + 100; at++) {
-    const server = createServer((request, response) => send(root, request, response))
-    if (!(await listening(server, at))) continue
-    const { port: taken } = server.address() as AddressInfo
-    return {
-      address: `http://127.0.0.1:${taken}/`,
-      close: () => new Promise((settle) => void server.close(() => settle())),
-    }
+/** Listens on the first free port at or above `firstPort`, or on any free port if that is 0. */
+export async function serveSite(root: string, firstPort: number): Promise<Serving> {
+  const lastPort = Math.min(firstPort + PORTS_TO_TRY - 1, MAX_PORT)
+  for (let port = firstPort; port <= lastPort; port++) {
+    const server = createServer((request, response) => respond(root, request, response))
+    if (await tryListen(server, port))
+      return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, close: () => close(server) }
   }
-  throw new Error(`no free port from ${port} to ${port + 99}`)
+  throw new Error(`ports ${firstPort} to ${lastPort} are in use`)
 }

@@ -1,0 +1,33 @@
+/** `kubefold course`: serves the prebuilt course on the loopback interface. */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { MAX_PORT, serveSite } from './course/site-server.ts'
+
+/** This module runs either as cli/course.ts or as a chunk in dist/cli. */
+const SITE = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? '../dist/site' : '../site', import.meta.url))
+
+async function run(args: ParsedArgs): Promise<number> {
+  const port = args.number('port', { min: 0, max: MAX_PORT })
+  if (!existsSync(join(SITE, 'index.html')))
+    throw new UsageError(`the course is not built in ${SITE}. Run \`npm run build\` in the clone.`)
+  const { address, close } = await serveSite(SITE, port).catch((error: Error) => {
+    throw new UsageError(`cannot listen on port ${port}: ${error.message}. Choose another with --port.`)
+  })
+  const stopped = new Promise((resolve) => process.once('SIGINT', resolve).once('SIGTERM', resolve))
+  console.log(`The kubefold course is at ${address}\nPress Ctrl-C to stop.`)
+  await stopped
+  await close()
+  return EXIT.ok
+}
+
+export const course: Subcommand = {
+  name: 'course',
+  usage: '[flags]',
+  summary: 'Serve the Kubernetes course on 127.0.0.1, to open in a browser.',
+  flags: {
+    port: { value: 'N', default: '4321', help: 'The first port to try; 0 picks any free port.' },
+  },
+  run,
+}

@@ -1,0 +1,87 @@
+/** `npm run build`, which npm also runs as `prepare`: builds what the package ships, and skips what is up to date. */
+import { copyFileSync, cpSync, rmSync, writeFileSync } from 'node:fs'
+import { parseArgs } from 'node:util'
+import { command, descriptions, library } from './bundle.js'
+import { runNode } from './run-node.ts'
+import { fromRoot, type Target, update } from './targets.js'
+
+const HELP = `usage: npm run build [-- [TARGET...] [--verbose]]
+
+Builds the targets that are out of date; all of them by default. Remove dist/ to force a rebuild.
+  course      dist/site
+  command     dist/cli
+  library     dist/kubefold.js
+  types       dist/types
+  schemas     schemas/
+  licenses    dist/THIRD-PARTY-LICENSES.txt
+  --verbose   Show the output of the site generator.
+`
+
+const course = (verbose: boolean): Target => ({
+  name: 'course',
+  sources: ['engine', 'exercises', 'lessons', 'astro.config.mjs', 'package-lock.json', descriptions.output],
+  settings: process.env.SITE_BASE ?? '',
+  output: 'dist/site/index.html',
+  async build() {
+    await runNode(['node_modules/astro/bin/astro.mjs', 'build'], verbose)
+    copyFileSync(fromRoot(descriptions.output), fromRoot('dist/site/descriptions.json'))
+  },
+})
+
+const types: Target = {
+  name: 'types',
+  sources: ['engine', 'scripts/build', 'tsconfig.json', 'package-lock.json'],
+  output: 'dist/types/index.d.ts',
+  build: async () => (await import('./declarations.ts')).buildDeclarations(),
+}
+
+/** Editors are pointed at node_modules/kubefold/schemas. */
+const schemas: Target = {
+  name: 'schemas',
+  sources: ['cli/schemas'],
+  output: 'schemas/config.json',
+  build() {
+    rmSync(fromRoot('schemas'), { recursive: true, force: true })
+    cpSync(fromRoot('cli/schemas'), fromRoot('schemas'), { recursive: true })
+  },
+}
+
+const licenses: Target = {
+  name: 'licenses',
+  sources: ['cli', 'engine', 'lessons', 'scripts/build', 'package-lock.json'],
+  output: 'dist/THIRD-PARTY-LICENSES.txt',
+  build: async () => writeFileSync(fromRoot(licenses.output), (await import('./licenses.ts')).licenseNotices()),
+}
+
+/** Progress goes to stderr, because programs parse the stdout of `npm pack`. */
+const withProgress = (target: Target): Target => ({
+  ...target,
+  async build() {
+    const start = Date.now()
+    console.error(`Building ${target.name}...`)
+    await target.build()
+    console.error(`Built ${target.name} in ${Math.round((Date.now() - start) / 1000)} s`)
+  },
+})
+
+/** Builds the named targets, or all of them. */
+export async function build(names: readonly string[], verbose = false): Promise<void> {
+  const all = [course(verbose), types, command, library, schemas, licenses]
+  const unknown = names.find((name) => !all.some((target) => target.name === name))
+  if (unknown !== undefined) throw new Error(`unknown target "${unknown}"\n\n${HELP}`)
+  const targets = all.filter(({ name }) => names.length === 0 || names.includes(name))
+  await update(withProgress(descriptions))
+  await Promise.all(targets.map((target) => update(withProgress(target))))
+}
+
+if (import.meta.main) {
+  try {
+    const options = { help: { type: 'boolean' }, verbose: { type: 'boolean' } } as const
+    const { values, positionals } = parseArgs({ options, allowPositionals: true })
+    if (values.help) console.log(HELP)
+    else await build(positionals, values.verbose)
+  } catch (error) {
+    console.error((error as Error).message)
+    process.exitCode = 1
+  }
+}

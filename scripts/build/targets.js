@@ -1,0 +1,43 @@
+// Decides which build outputs are out of date. Plain JavaScript, because the command loads it on any supported Node.
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+/**
+ * @typedef {object} Target
+ * @property {string} name
+ * @property {readonly string[]} sources Files and folders, relative to the project root.
+ * @property {string} output A file that exists once the target is built.
+ * @property {string} [settings] Anything else that the output depends on.
+ * @property {() => Promise<void> | void} build
+ */
+
+/** @param {...string} path */
+export const fromRoot = (...path) => join(ROOT, ...path)
+
+/**
+ * The newest modification time at or below a path. Folders count, so that removing a file is a change.
+ * @param {string} path
+ * @returns {number}
+ */
+function lastModified(path) {
+  const stats = statSync(path, { throwIfNoEntry: false })
+  if (!stats?.isDirectory()) return stats?.mtimeMs ?? 0
+  return readdirSync(path).reduce((time, name) => Math.max(time, lastModified(path + sep + name)), stats.mtimeMs)
+}
+
+/**
+ * Builds a target unless its sources are unchanged since its last build.
+ * @param {Target} target
+ */
+export async function update({ name, sources, output, settings, build }) {
+  const file = fromRoot('dist/stamps', name)
+  const stamp = JSON.stringify([settings, ...sources.map((source) => Math.floor(lastModified(fromRoot(source))))])
+  if (existsSync(fromRoot(output)) && existsSync(file) && readFileSync(file, 'utf8') === stamp) return
+  mkdirSync(dirname(file), { recursive: true })
+  rmSync(file, { force: true })
+  await build()
+  writeFileSync(file, stamp)
+}
