@@ -24,6 +24,10 @@ const COMMANDS: CommandTable = {
     'Open a shell with kubectl and helm on a simulated cluster, or run a script in it.',
     async () => (await import('./shell.ts')).shell,
   ],
+  course: [
+    'Serve the Kubernetes course on 127.0.0.1, to open in a browser.',
+    async () => (await import('./course.ts')).course,
+  ],
   completion: [
     'Print a completion script for bash, zsh or fish.',
     async () => (await import('./completion.ts')).completionCommand(COMMANDS),

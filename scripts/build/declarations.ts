@@ -78,7 +78,11 @@ function parseItems(file: string): Item[] {
     if (statement.type === 'ExportNamedDeclaration' && !statement.declaration) return exportItems(statement)
     if (statement.type !== 'ExportAllDeclaration') return [declarationItem(statement, text)]
     return [
-      { text, exports: [statement.exported ? nameOf(statement.exported) : ALL], imports: [[statement.source.value, ALL]] },
+      {
+        text,
+        exports: [statement.exported ? nameOf(statement.exported) : ALL],
+        imports: [[statement.source.value, ALL]],
+      },
     ]
   })
 }
