@@ -1,0 +1,74 @@
+name: kubefold check
+description: Deploy Kubernetes manifests, kustomize overlays and Helm charts to a simulated cluster and report what fails.
+branding:
+  icon: check-circle
+  color: blue
+
+inputs:
+  paths:
+    description: Files, folders or glob patterns to check, separated by spaces or line breaks. Quote a path that contains spaces.
+    default: .
+  scenarios:
+    description: Scenarios to run, separated by commas, such as "drain,rollout" or "all". By default, those of kubefold.yaml.
+    default: ''
+  config:
+    description: The Config file to use instead of the nearest kubefold.yaml.
+    default: ''
+  args:
+    description: Further arguments for "kubefold check", such as "--strict". Quotes group words; nothing is expanded.
+    default: ''
+  working-directory:
+    description: The folder to run in. The other paths are relative to it.
+    default: .
+  sarif-file:
+    description: Where to write the SARIF report. An empty string writes none.
+    default: kubefold.sarif
+  upload-sarif:
+    description: Whether to upload the SARIF report to code scanning. Needs the permission "security-events" set to "write".
+    default: 'false'
+
+outputs:
+  exit-code:
+    description: The exit code of "kubefold check".
+    value: ${{ steps.check.outputs.exit-code }}
+  outcome:
+    description: One of "passed", "failed", "inconclusive" or "error".
+    value: ${{ steps.check.outputs.outcome }}
+  sarif-file:
+    description: The absolute path of the SARIF report. Empty if none was written.
+    value: ${{ steps.check.outputs.sarif-file }}
+
+runs:
+  using: composite
+  steps:
+    - name: Install kubefold
+      id: install
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/scripts/action/install.sh"
+
+    # This step records the exit code and succeeds, so that the report of a failed check is uploaded too.
+    - name: Run kubefold check
+      id: check
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env:
+        INPUT_PATHS: ${{ inputs.paths }}
+        INPUT_SCENARIOS: ${{ inputs.scenarios }}
+        INPUT_CONFIG: ${{ inputs.config }}
+        INPUT_ARGS: ${{ inputs.args }}
+        INPUT_SARIF_FILE: ${{ inputs.sarif-file }}
+        INPUT_UPLOAD_SARIF: ${{ inputs.upload-sarif }}
+      run: bash "$GITHUB_ACTION_PATH/scripts/action/check.sh"
+
+    - name: Upload the SARIF report
+      if: inputs.upload-sarif == 'true' && steps.check.outputs.sarif-file != ''
+      uses: github/codeql-action/upload-sarif@v4
+      with:
+        sarif_file: ${{ steps.check.outputs.sarif-file }}
+        category: kubefold
+
+    - name: Exit with the code of the check
+      shell: bash
+      env:
+        EXIT_CODE: ${{ steps.check.outputs.exit-code }}
+      run: exit "$EXIT_CODE"

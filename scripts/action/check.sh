@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# The main step of action.yml: runs `kubefold check`, then writes the SARIF report, the job summary and the outputs.
+# Inputs arrive as INPUT_* variables and are never evaluated. The script must run in bash 3.2, which macOS has.
+set -euo pipefail
+
+reports=$(mktemp -d "$RUNNER_TEMP/kubefold.XXXXXX")
+command=(node "$GITHUB_ACTION_PATH/cli/bin/kubefold.js" check)
+
+set_output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
+
+# Ends the step without a result. The last step of the action fails with the code.
+finish_with_error() {
+  local code=$1 message=$2
+  echo "::error title=kubefold::$message"
+  printf '## kubefold: error\n\n%s\n' "$message" >>"$GITHUB_STEP_SUMMARY"
+  set_output exit-code "$code"
+  set_output outcome error
+  exit 0
+}
+
+# Splits an input into $reports/words, each ended by NUL. xargs understands quotes and expands nothing.
+split_input() {
+  local name=$1 text=$2
+  : >"$reports/words"
+  [[ $text == *[![:space:]]* ]] || return 0
+  xargs printf '%s\0' <<<"$text" >"$reports/words" ||
+    finish_with_error 2 "The input \"$name\" has an unmatched quote."
+}
+
+# Adds a path, or the matches of a pattern. kubefold reports a path that does not exist.
+add_path() {
+  local IFS=''
+  # shellcheck disable=SC2206 # The pattern is meant to expand, and the empty IFS prevents splitting.
+  if [[ -e $1 ]]; then command+=("$1"); else command+=($1); fi
+}
+
+case $INPUT_UPLOAD_SARIF in
+  true) [[ -n $INPUT_SARIF_FILE ]] || finish_with_error 2 'The input "upload-sarif" needs a "sarif-file".' ;;
+  false | '') ;;
+  *) finish_with_error 2 'The input "upload-sarif" must be true or false.' ;;
+esac
+
+command+=("--report=$reports/report.sarif,$reports/report.md,$reports/report.json")
+[[ -z $INPUT_SCENARIOS ]] || command+=("--scenarios=$INPUT_SCENARIOS")
+[[ -z $INPUT_CONFIG ]] || command+=("--config=$INPUT_CONFIG")
+split_input args "$INPUT_ARGS"
+while IFS= read -r -d '' word; do command+=("$word"); done <"$reports/words"
+shopt -s globstar 2>/dev/null || true
+split_input paths "${INPUT_PATHS:-.}"
+while IFS= read -r -d '' word; do add_path "$word"; done <"$reports/words"
+
+code=0
+"${command[@]}" || code=$?
+
+case $code in
+  0 | 1 | 4) ;;
+  *) finish_with_error "$code" "kubefold check exited with code $code. The log of the step has the cause." ;;
+esac
+
+# Modes such as --each write no reports, so their outcome follows from the exit code.
+outcomes=([0]=passed [1]=failed [4]=inconclusive)
+outcome=${outcomes[code]}
+if [[ -f $reports/report.json ]]; then
+  outcome=$(node -p 'JSON.parse(fs.readFileSync(process.argv[1], "utf8")).outcome' "$reports/report.json")
+  # GitHub drops a summary of more than 1 MiB.
+  head -c 1000000 "$reports/report.md" >>"$GITHUB_STEP_SUMMARY"
+  if [[ -n $INPUT_SARIF_FILE ]]; then
+    { mkdir -p -- "$(dirname -- "$INPUT_SARIF_FILE")" && cat "$reports/report.sarif" >"$INPUT_SARIF_FILE"; } ||
+      finish_with_error 2 'Cannot write the file that the input "sarif-file" names.'
+    # Node resolves the path, because other actions cannot use the /c/… form of Git Bash on Windows.
+    set_output sarif-file "$(node -p 'path.resolve(process.env.INPUT_SARIF_FILE)')"
+  fi
+fi
+set_output exit-code "$code"
+set_output outcome "$outcome"
