@@ -9,7 +9,7 @@ export default defineConfig({
       'lessons/**/*.test.ts',
       'tests/**/*.test.ts',
     ],
-    exclude: ['tests/browser/**', 'node_modules/**'],
+    exclude: ['tests/browser/**', 'tests/package/**', 'node_modules/**'],
     testTimeout: 180_000,
     maxWorkers: 2,
   },

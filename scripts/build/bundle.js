@@ -20,6 +20,9 @@ const REQUIRE =
 /** @type {BuildOptions} */
 const FOR_NODE = { ...COMMON, platform: 'node', banner: { js: REQUIRE } }
 
+/** Less to parse at every start. `node cli/main.ts` gives readable stack traces. */
+const MINIFIED = { minify: true, lineLimit: 200 }
+
 /**
  * Imports TypeScript source text on a Node that may not support TypeScript.
  * @param {string} contents
@@ -97,7 +100,7 @@ export const command = {
     const { build } = await import('esbuild')
     const outdir = fromRoot('dist/cli')
     const options = { entryPoints: ['cli/main.ts'], outdir, splitting: true, plugins: [embedDescriptions] }
-    const { outputFiles = [] } = await build({ ...FOR_NODE, ...options, write: false })
+    const { outputFiles = [] } = await build({ ...FOR_NODE, ...MINIFIED, ...options, write: false })
     replaceChunks(outdir, outputFiles)
   },
 }

@@ -1,0 +1,182 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { get } from 'node:https'
+import { join } from 'node:path'
+import { json } from 'node:stream/consumers'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { installedFiles, installPackage, kubefold, PROJECT, ROOT, succeed, withServer, write } from './consumer.ts'
+
+/** The last major version of vitest, and of its vite, that supports every Node 20. */
+const TEST_TOOLS = ['vitest@3.2.4', 'vite@6', 'typescript@5.9.3']
+
+const deployment = (label: string): string => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: ${label} } }
+    spec: { containers: [{ name: web, image: 'nginx:1.27' }] }
+`
+
+const LIBRARY_USE = `import { cluster } from 'kubefold'
+
+const { run, settle, get } = cluster({ nodes: 3 })
+run('kubectl create deployment web --image=nginx --replicas=3')
+settle()
+export const name: string | undefined = get('deployments.apps', 'default/web')?.metadata.name
+export const ready: string = run('kubectl get deployment web -o jsonpath={.status.readyReplicas}').out
+export const explanation: string = run('kubectl explain pod.spec.nodeName').out
+
+// @ts-expect-error The declarations must not degrade to any.
+export const invalid = () => cluster({ seed: 'one' })
+`
+
+const LIBRARY_TEST = `import { expect, test } from 'vitest'
+import { explanation, name, ready } from './use.js'
+
+test('a Deployment becomes ready', () => expect([name, ready]).toEqual(['web', '3']))
+test('kubectl explain has its texts', () => expect(explanation).toContain('NodeName indicates in which node'))
+`
+
+let filesAfterInstall: Map<string, number>
+
+beforeAll(() => {
+  console.log(`Testing the package on Node ${succeed('node', ['--version']).trim()}`)
+  installPackage()
+  filesAfterInstall = installedFiles()
+})
+
+afterAll(() => rmSync(PROJECT, { recursive: true, force: true }))
+
+describe('the installed package', () => {
+  test('takes at most 40 MB and 25 packages', () => {
+    const bytes = [...filesAfterInstall.values()].reduce((sum, size) => sum + size, 0)
+    const packages = succeed('npm', ['ls', '--all', '--parseable']).trim().split('\n').length - 1
+    console.log(`Installed: ${(bytes / 1e6).toFixed(1)} MB in ${packages} package(s)`)
+    expect(bytes).toBeLessThanOrEqual(40e6)
+    expect(packages).toBeLessThanOrEqual(25)
+  })
+
+  test.each(['config', 'check'])('exports schemas/%s.json', (name) => {
+    const path = succeed('node', ['-p', `require.resolve('kubefold/schemas/${name}.json')`]).trim()
+    expect(path).toBe(join(PROJECT, `node_modules/kubefold/schemas/${name}.json`))
+    expect(readFileSync(path, 'utf8')).toBe(readFileSync(join(ROOT, `cli/schemas/${name}.json`), 'utf8'))
+  })
+
+  test('has the licence notices of bundled libraries', () => {
+    const text = readFileSync(join(PROJECT, 'node_modules/kubefold/dist/THIRD-PARTY-LICENSES.txt'), 'utf8')
+    for (const name of ['yaml', 'zod', 'ws', '@xterm/xterm']) expect(text).toMatch(new RegExp(`^${name} \\d`, 'm'))
+  })
+})
+
+describe('the command', () => {
+  test('--version prints the version of the package', () => {
+    const version = succeed('node', ['-p', "require('kubefold/package.json').version"]).trim()
+    expect(kubefold(['--version']).stdout).toContain(version)
+  })
+
+  test('check passes a valid Deployment and fails an invalid one', () => {
+    write('valid.yaml', deployment('web'))
+    write('invalid.yaml', deployment('other'))
+    expect(kubefold(['check', 'valid.yaml']).status).toBe(0)
+    expect(kubefold(['check', 'invalid.yaml'])).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('does not match template'),
+    })
+  })
+
+  test('shell runs kubectl explain with its texts', () => {
+    expect(kubefold(['shell', '--preset', 'one-node'], 'kubectl explain pod.spec.nodeName')).toEqual({
+      status: 0,
+      stdout: expect.stringContaining('NodeName indicates in which node'),
+      stderr: '',
+    })
+  })
+
+  test('serve answers a client that uses its kubeconfig', async () => {
+    const args = ['serve', '--port', '0', '--preset', 'one-node', '--write-kubeconfig', 'kubeconfig']
+    await withServer(args, async (address) => {
+      const { clusters, users } = parse(readFileSync(join(PROJECT, 'kubeconfig'), 'utf8'))
+      const options = {
+        ca: Buffer.from(clusters[0].cluster['certificate-authority-data'], 'base64'),
+        headers: { authorization: `Bearer ${users[0].user.token}` },
+      }
+      const nodes = await new Promise((resolve, reject) =>
+        get(`${address}/api/v1/nodes`, options, (response) => resolve(json(response))).on('error', reject),
+      )
+      expect(nodes).toMatchObject({ kind: 'NodeList', items: [{ metadata: { name: expect.any(String) } }] })
+    })
+  })
+
+  test('course serves the pages, their scripts and the texts of kubectl explain', async () => {
+    const exitCode = await withServer(['course', '--port', '0'], async (address) => {
+      expect((await fetch(`${address}/%00`)).status).toBe(404)
+      const page = await (await fetch(address)).text()
+      const [script] = /\/_astro\/[^"]+\.js/.exec(page)!
+      for (const path of [script, '/zh-cn/', '/descriptions.json'])
+        expect((await fetch(address + path)).status, path).toBe(200)
+    })
+    expect(exitCode).toBe(0)
+  })
+
+  test('writes nothing into node_modules', () => expect(installedFiles()).toEqual(filesAfterInstall))
+})
+
+const tool = (name: string, args: readonly string[]): string => succeed(join(PROJECT, 'node_modules/.bin', name), args)
+
+function typeCheck(include: readonly string[], options: object): string {
+  const compilerOptions = { strict: true, noEmit: true, target: 'es2022', module: 'nodenext', types: [], ...options }
+  write('tsconfig.json', JSON.stringify({ compilerOptions, include }))
+  return tool('tsc', [])
+}
+
+/** The `ts` blocks of the library's page. One that declares no test becomes a test that passes if it does not throw. */
+function writeExamples(): number {
+  const blocks = [...readFileSync(join(ROOT, 'docs/library.md'), 'utf8').matchAll(/^```ts\r?\n(.*?)^```/gms)]
+  for (const [index, [, code]] of blocks.entries()) {
+    write(`examples/${index}.ts`, `${code}\nexport {}\n`)
+    const load = `import('./${index}.js')`
+    const hasTests = /^\s*(test|it)[.(]/m.test(code!)
+    const wrapper = `import { test } from 'vitest'\ntest('example ${index}', async () => void (await ${load}))\n`
+    write(`examples/${index}.test.ts`, hasTests ? `await ${load}\nexport {}\n` : wrapper)
+  }
+  return blocks.length
+}
+
+function runTests(folder: string): { readonly numPassedTests: number } {
+  tool('vitest', ['run', '--dir', folder, '--testTimeout=120000', '--maxWorkers=2', ...REPORT])
+  return JSON.parse(readFileSync(join(PROJECT, 'report.json'), 'utf8'))
+}
+
+const REPORT = ['--reporter=default', '--reporter=json', '--outputFile=report.json']
+
+describe('the library', () => {
+  beforeAll(() => {
+    succeed('npm', ['install', '--no-audit', '--no-fund', '--save-dev', ...TEST_TOOLS])
+    write('library/use.ts', LIBRARY_USE)
+    write('library/use.test.ts', LIBRARY_TEST)
+  })
+
+  test.each([
+    ['nodenext', 'nodenext'],
+    ['bundler', 'esnext'],
+  ])('has self-contained declarations under %s resolution', (moduleResolution, module) => {
+    const options = { moduleResolution, module, lib: ['es2022'], skipLibCheck: false, listFiles: true }
+    const files = typeCheck(['library/use.ts'], options).trim().split('\n')
+    expect(files.filter((path) => /node_modules\/(?!kubefold\/|typescript\/)/.test(path))).toEqual([])
+  })
+
+  // The declarations of vitest need skipLibCheck without @types/node.
+  test('works in a vitest test that compiles with --strict', () => {
+    typeCheck(['library'], { skipLibCheck: true })
+    expect(runTests('library').numPassedTests).toBe(2)
+  })
+
+  test.runIf(existsSync(join(ROOT, 'docs/library.md')))('runs the examples of docs/library.md', () => {
+    const count = writeExamples()
+    expect(count).toBeGreaterThan(0)
+    typeCheck(['examples'], { skipLibCheck: true })
+    expect(runTests('examples').numPassedTests).toBeGreaterThanOrEqual(count)
+  })
+})

@@ -1,0 +1,10 @@
+import { defineConfig } from 'vitest/config'
+
+export default defineConfig({
+  test: {
+    include: ['tests/package/**/*.test.ts'],
+    testTimeout: 240_000,
+    // Packing builds the project if it is out of date.
+    hookTimeout: 600_000,
+  },
+})
