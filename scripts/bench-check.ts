@@ -40,13 +40,13 @@ function cpuSeconds({ name, argv }: Command): number {
   return children.reduce((sum, [, minutes, seconds]) => sum + Number(minutes) * 60 + Number(seconds), 0)
 }
 
-type Say = (text: string) => void
+type OnProgress = (text: string) => void
 
 /** The best CPU time of two commands, which run in turn. */
-function compare(one: Command, other: Command, rounds: number, say: Say): Measured {
+function compare(one: Command, other: Command, rounds: number, onProgress: OnProgress): Measured {
   const times = Array.from({ length: rounds }, (_item, round) =>
     [one, other].map((command) => {
-      say(`${command.name}, round ${round + 1} of ${rounds}`)
+      onProgress(`${command.name}, round ${round + 1} of ${rounds}`)
       return cpuSeconds(command)
     }),
   )
@@ -54,10 +54,10 @@ function compare(one: Command, other: Command, rounds: number, say: Say): Measur
   return { value: first / second, details: `${one.name} ${first.toFixed(2)} s, ${other.name} ${second.toFixed(2)} s` }
 }
 
-function againstKubeScore(command: Command, rounds: number, say: Say): Measured {
+function againstKubeScore(command: Command, rounds: number, onProgress: OnProgress): Measured {
   if (spawnSync('kube-score', ['version']).error)
     return { value: undefined, details: 'not measured: kube-score is not on PATH' }
-  return compare(command, kubeScore(), rounds, say)
+  return compare(command, kubeScore(), rounds, onProgress)
 }
 
 const ratio = { unit: 'x', better: 'lower' } as const
@@ -69,7 +69,7 @@ export const CHECK_GOALS: readonly Goal[] = [
     title: 'check --static against kube-score',
     must: 4,
     stretch: 2,
-    measure: async ({ rounds }, say) => againstKubeScore(kubefold(COPIES, '--static'), rounds, say),
+    measure: async ({ rounds }, onProgress) => againstKubeScore(kubefold(COPIES, '--static'), rounds, onProgress),
   },
   {
     ...ratio,
@@ -77,7 +77,7 @@ export const CHECK_GOALS: readonly Goal[] = [
     title: 'check against kube-score',
     must: 15,
     stretch: 8,
-    measure: async ({ rounds }, say) => againstKubeScore(kubefold(COPIES), rounds, say),
+    measure: async ({ rounds }, onProgress) => againstKubeScore(kubefold(COPIES), rounds, onProgress),
   },
   {
     ...ratio,
@@ -85,7 +85,7 @@ export const CHECK_GOALS: readonly Goal[] = [
     title: 'check on 4.07 times the input',
     must: 4.07,
     stretch: 3,
-    measure: async ({ rounds }, say) => compare(kubefold(COPIES), kubefold(FEW_COPIES), rounds, say),
+    measure: async ({ rounds }, onProgress) => compare(kubefold(COPIES), kubefold(FEW_COPIES), rounds, onProgress),
   },
   {
     ...ratio,
@@ -93,6 +93,7 @@ export const CHECK_GOALS: readonly Goal[] = [
     title: '--scenarios all against check',
     must: 20,
     stretch: 5,
-    measure: async ({ rounds }, say) => compare(kubefold(1, '--scenarios', 'all'), kubefold(1), rounds, say),
+    measure: async ({ rounds }, onProgress) =>
+      compare(kubefold(1, '--scenarios', 'all'), kubefold(1), rounds, onProgress),
   },
 ]

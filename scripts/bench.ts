@@ -66,7 +66,7 @@ interface Result {
 /** Undefined result: it could not be measured, and `details` says why. */
 export type Measured = Result | { readonly value: undefined; readonly details: string }
 
-type Say = (text: string) => void
+type OnProgress = (text: string) => void
 
 export interface Goal {
   readonly name: string
@@ -75,7 +75,7 @@ export interface Goal {
   readonly must: number
   readonly stretch: number
   readonly better: 'lower' | 'higher'
-  readonly measure: (sizes: Sizes, say: Say) => Promise<Measured>
+  readonly measure: (sizes: Sizes, onProgress: OnProgress) => Promise<Measured>
 }
 
 // ---- children ----
@@ -110,11 +110,11 @@ function runChild({ name, args }: Side): Promise<Figures> {
 }
 
 /** The best figures of each side, the sides taken in turn. */
-async function inTurn(sides: readonly Side[], rounds: number, say: Say): Promise<readonly Figures[]> {
+async function inTurn(sides: readonly Side[], rounds: number, onProgress: OnProgress): Promise<readonly Figures[]> {
   const best: (Figures | undefined)[] = sides.map(() => undefined)
   for (let round = 1; round <= rounds; round++)
     for (const [index, side] of sides.entries()) {
-      say(`${side.name}, round ${round} of ${rounds}`)
+      onProgress(`${side.name}, round ${round} of ${rounds}`)
       const figures = await runChild(side)
       const known = best[index]
       if (!known || side.cost(figures) < side.cost(known)) best[index] = figures
@@ -127,7 +127,7 @@ const bench = (name: string): string => join(ROOT, 'tests/bench', `${name}.ts`)
 const REQUIRE =
   "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);"
 
-/** A program as people run it: in one file, as the command, the library and the page are. */
+/** Bundles a benchmark, because the command, the library and the page also run bundled. */
 function bundled(entry: string): string {
   const outfile = join(ROOT, 'dist/bench', `${basename(entry).replace(/\.\w+$/, '')}.mjs`)
   buildSync({
@@ -149,8 +149,8 @@ const figure =
     figures[name]!
 
 /**
- * For both sides. Room for a large cluster from the beginning, so that no clean-up comes only because the heap has grown; and for what is
- * new so much that the store's history is forgotten before it would be taken for lasting.
+ * Heap settings for both sides. The initial heap fits a large cluster, so growth alone triggers no garbage collection, and the young
+ * generation is large enough that the store's history is dropped before it is promoted.
  */
 const LARGE_HEAP = [
   '--expose-gc',
@@ -174,9 +174,9 @@ const floor = (nodes: number, pods: number): Side => ({
 const known = new Map<string, Figures>()
 
 /** Bringing up the same cluster serves several goals: what was measured is not measured again. */
-async function bestOf(sides: readonly Side[], { rounds }: Sizes, say: Say): Promise<readonly Figures[]> {
+async function bestOf(sides: readonly Side[], { rounds }: Sizes, onProgress: OnProgress): Promise<readonly Figures[]> {
   const missing = sides.filter(({ name }) => !known.has(name))
-  const best = await inTurn(missing, rounds, say)
+  const best = await inTurn(missing, rounds, onProgress)
   for (const [index, { name }] of missing.entries()) known.set(name, best[index]!)
   return sides.map(({ name }) => known.get(name)!)
 }
@@ -190,10 +190,10 @@ const absent = (file: string): Measured => ({
   details: `not measured: ${file} is absent (set YARDSTICKS to the folder that holds it)`,
 })
 
-async function againstFloor(sizes: Sizes, say: Say): Promise<Measured> {
+async function againstFloor(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
   if (!existsSync(FLOOR)) return absent(FLOOR)
   const { nodes, pods } = sizes
-  const [least, ours] = await bestOf([floor(nodes, pods), bringUp(nodes, pods)], sizes, say)
+  const [least, ours] = await bestOf([floor(nodes, pods), bringUp(nodes, pods)], sizes, onProgress)
   const perPod = Math.round((ours!.cpuMs! * 1000) / pods)
   const details = `${inSeconds(ours!.cpuMs!)} against ${inSeconds(least!.cpuMs!)}; ${perPod} us and ${(ours!.writes! / pods).toFixed(1)} writes a Pod`
   return { value: ours!.cpuMs! / least!.cpuMs!, details }
@@ -201,10 +201,10 @@ async function againstFloor(sizes: Sizes, say: Say): Promise<Measured> {
 
 const SMALLER = 15
 
-async function exponent(sizes: Sizes, say: Say): Promise<Measured> {
+async function exponent(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
   const { nodes, pods } = sizes
   const [fewNodes, fewPods] = [Math.ceil(nodes / SMALLER), Math.ceil(pods / SMALLER)]
-  const [few, many] = await bestOf([bringUp(fewNodes, fewPods), bringUp(nodes, pods)], sizes, say)
+  const [few, many] = await bestOf([bringUp(fewNodes, fewPods), bringUp(nodes, pods)], sizes, onProgress)
   const details = `${inSeconds(few!.cpuMs!)} for ${fewPods} Pods, ${inSeconds(many!.cpuMs!)} for ${pods}`
   return { value: Math.log(many!.cpuMs! / few!.cpuMs!) / Math.log(pods / fewPods), details }
 }
@@ -212,8 +212,8 @@ async function exponent(sizes: Sizes, say: Say): Promise<Measured> {
 const PEER_NODES = 3
 const PEER_PODS = 400
 
-/** The peer tells seconds of its phase `deploy`. */
-async function againstPeer({ rounds }: Sizes, say: Say): Promise<Measured> {
+/** The peer reports the duration of its `deploy` phase in seconds. */
+async function againstPeer({ rounds }: Sizes, onProgress: OnProgress): Promise<Measured> {
   if (!existsSync(PEER)) return absent(PEER)
   const [ours, peer] = [bundled(bench('small-cluster')), bundled(PEER)]
   const sides: readonly Side[] = [
@@ -224,31 +224,31 @@ async function againstPeer({ rounds }: Sizes, say: Say): Promise<Measured> {
       cost: figure('cpu_s'),
     },
   ]
-  const [own, others] = await inTurn(sides, rounds, say)
+  const [own, others] = await inTurn(sides, rounds, onProgress)
   const details = `${inSeconds(own!.cpuMs!)} against the peer's ${inSeconds(others!.cpu_s! * 1000)}`
   return { value: (others!.cpu_s! * 1000) / own!.cpuMs!, details }
 }
 
-async function heap(sizes: Sizes, say: Say): Promise<Measured> {
+async function heap(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
   const { nodes, pods } = sizes
-  const [ours] = await bestOf([bringUp(nodes, pods)], sizes, say)
+  const [ours] = await bestOf([bringUp(nodes, pods)], sizes, onProgress)
   const bytes = ours!.heapPerPod!
   return { value: bytes / 1024, details: `${bytes} bytes with ${pods} Pods` }
 }
 
-async function propertyRuns({ rounds }: Sizes, say: Say): Promise<Measured> {
+async function propertyRuns({ rounds }: Sizes, onProgress: OnProgress): Promise<Measured> {
   const side: Side = {
     name: 'property runs',
     args: [bundled(bench('property-runs'))],
     cost: (told) => -told.runsPerSecond!,
   }
-  const [best] = await inTurn([side], rounds, say)
+  const [best] = await inTurn([side], rounds, onProgress)
   return { value: best!.runsPerSecond!, details: `${best!.factsPerRun} facts a run` }
 }
 
-/** Of all that the engine is, only what must be there before a cluster runs counts; the rest is told beside it. */
-async function engineSize(_sizes: Sizes, say: Say): Promise<Measured> {
-  say('the size of the engine')
+/** Counts only the code that must load before a cluster runs; the total is reported in the details. */
+async function engineSize(_sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
+  onProgress('the size of the engine')
   const {
     bytes,
     gzipBytes,
@@ -347,12 +347,12 @@ const loadNow = (): string =>
 
 async function measureAll(goals: readonly Goal[], sizes: Sizes, json: boolean): Promise<void> {
   const progress = startProgress()
-  const say: Say = (text) => progress.update(() => text)
+  const onProgress: OnProgress = (text) => progress.update(() => text)
   const loadBefore = loadNow()
   const rows: (readonly string[])[] = []
   const values: Record<string, number | null> = {}
   for (const goal of goals) {
-    const measured = await goal.measure(sizes, (text) => say(`${goal.name}: ${text}`))
+    const measured = await goal.measure(sizes, (text) => onProgress(`${goal.name}: ${text}`))
     if (measured.value === undefined) process.stderr.write(`${goal.name}: ${measured.details}\n`)
     values[goal.name] = measured.value === undefined ? null : rounded(measured.value)
     rows.push(rowOf(goal, measured))

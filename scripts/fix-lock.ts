@@ -27,7 +27,7 @@ const SYSTEMS: Readonly<Record<string, string>> = {
 }
 const PROCESSORS = ['arm64', 'x64', 'ia32', 'arm', 'riscv64', 'ppc64', 's390x', 'loong64', 'mips64el', 'wasm32']
 
-/** Where Node would look for a package, from the folder of the one that asks upwards. */
+/** The paths at which Node looks for a package, from the dependent's folder upwards. */
 function* places(from: string, name: string): Generator<string> {
   for (let at = from; ; at = at.slice(0, Math.max(0, at.lastIndexOf('node_modules/') - 1))) {
     yield `${at ? `${at}/` : ''}node_modules/${name}`
@@ -51,7 +51,7 @@ function missing(packages: Readonly<Record<string, LockedPackage>>): [string, Lo
       if ([...places(path, name)].some((place) => packages[place])) continue
       const entry = entryFor(name, version)
       if (entry) found.push([`node_modules/${name}`, entry])
-      else console.error(`cannot add ${name} ${version}: its name tells no platform`)
+      else console.error(`cannot add ${name} ${version}: its name does not identify a platform`)
     }
   return found
 }

@@ -1,7 +1,7 @@
 /**
  * `npm run generate` writes engine/api/schema.generated.json, schema-seldom.generated.json and types.generated.ts from published packages;
- * `npm run generate -- --descriptions OUT.json` writes what fields are for, which the site takes at build time from the
- * installed models' package and which is not committed.
+ * `npm run generate -- --descriptions OUT.json` writes the field descriptions of the installed kubernetes-models
+ * package, which are not committed.
  */
 import '../../engine/parts/index.ts'
 import { writeFileSync } from 'node:fs'
