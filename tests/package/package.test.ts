@@ -100,7 +100,8 @@ describe('the command', () => {
       const { clusters, users } = parse(readFileSync(join(PROJECT, 'kubeconfig'), 'utf8'))
       const options = {
         ca: Buffer.from(clusters[0].cluster['certificate-authority-data'], 'base64'),
-        headers: { authorization: `Bearer ${users[0].user.token}` },
+        cert: Buffer.from(users[0].user['client-certificate-data'], 'base64'),
+        key: Buffer.from(users[0].user['client-key-data'], 'base64'),
       }
       const nodes = await new Promise((resolve, reject) =>
         get(`${address}/api/v1/nodes`, options, (response) => resolve(json(response))).on('error', reject),
