@@ -1,0 +1,56 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { deployment } from '../check-fixtures.ts'
+import { ACTION, folderWith, runAction, SOUND_APP } from './runner.ts'
+
+test('no expression is interpolated into a script', () => {
+  expect(ACTION.runs.steps.filter(({ run }) => run?.includes('${{'))).toEqual([])
+})
+
+test('a failed check fails the step, with locations relative to the workspace', () => {
+  const workspace = folderWith({ 'apps/shop/web.yaml': deployment({ replicas: -1 }) })
+  const { status, log, outputs, summary } = runAction(workspace, { 'working-directory': 'apps', args: '--static' })
+  const sarifFile = join(workspace, 'apps', 'kubefold.sarif')
+  expect(status).toBe(1)
+  expect(outputs).toEqual({ 'exit-code': '1', outcome: 'failed', 'sarif-file': sarifFile })
+  expect(log).toContain('::error file=apps/shop/web.yaml,line=5,')
+  expect(readFileSync(sarifFile, 'utf8')).toContain('"uri": "apps/shop/web.yaml"')
+  expect(summary).toContain('spec.replicas')
+})
+
+test('inputs are split at spaces, line breaks and quotes, and are not evaluated', () => {
+  const workspace = folderWith({
+    'my app/web.yaml': SOUND_APP,
+    '$(echo x)/web.yaml': SOUND_APP,
+    'env-prod/web.yaml': SOUND_APP,
+    'unchecked/web.yaml': deployment({ replicas: -1 }),
+    'my config.yaml': 'apiVersion: kubefold/v1\nkind: Config\n',
+  })
+  const paths = '"my app" "$(echo x)"\nenv-*\n'
+  const args = '--static\n--report "my report.json"'
+  const result = runAction(workspace, { paths, args, config: 'my config.yaml', 'sarif-file': '' })
+  expect(result).toMatchObject({ status: 0, outputs: { outcome: 'passed', 'sarif-file': '' } })
+  const report = JSON.parse(readFileSync(join(workspace, 'my report.json'), 'utf8'))
+  expect(report).toMatchObject({ config: 'my config.yaml', files: 3 })
+  expect(existsSync(join(workspace, 'kubefold.sarif'))).toBe(false)
+})
+
+test.each([
+  ['--static', 4],
+  ['--static --allow-inconclusive', 0],
+])('an inconclusive result with %s exits with %i', (args, status) => {
+  const workspace = folderWith({ 'kustomization.yaml': 'resources: [https://example.invalid/base.yaml]\n' })
+  expect(runAction(workspace, { args })).toMatchObject({ status, outputs: { outcome: 'inconclusive' } })
+})
+
+test.each([
+  [{ paths: 'missing' }, 'there is no file or folder "missing"'],
+  [{ args: '--set "a' }, 'The input "args" has an unmatched quote'],
+  [{ 'upload-sarif': 'yes' }, 'must be true or false'],
+])('%j is an error, and an older SARIF file is not offered for upload', (inputs, message) => {
+  const { status, log, outputs } = runAction(folderWith({ 'kubefold.sarif': '{}' }), inputs)
+  expect(status).toBe(2)
+  expect(outputs).toEqual({ 'exit-code': '2', outcome: 'error', 'sarif-file': '' })
+  expect(log).toContain(message)
+})

@@ -1,0 +1,80 @@
+/** Runs the shell steps of action.yml as a GitHub runner would, in a temporary workspace. */
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { onTestFinished } from 'vitest'
+import { parse } from 'yaml'
+
+export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+type Strings = Readonly<Record<string, string>>
+
+interface Step {
+  readonly id?: string
+  readonly run?: string
+  readonly env?: Strings
+  readonly 'working-directory'?: string
+}
+
+interface Action {
+  readonly inputs: Readonly<Record<string, { readonly default: string }>>
+  readonly outputs: Readonly<Record<string, { readonly value: string }>>
+  readonly runs: { readonly steps: readonly Step[] }
+}
+
+export const ACTION: Action = parse(readFileSync(join(ROOT, 'action.yml'), 'utf8'))
+
+/** An application that survives a drain and a rollout. */
+export const SOUND_APP = readFileSync(new URL('./testdata/web.yaml', import.meta.url), 'utf8')
+
+/** A temporary folder with these files, which is removed after the test. */
+export function folderWith(files: Strings): string {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'kubefold-ci-')))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  return folder
+}
+
+export function runBash(script: string, cwd: string, env: Strings = {}) {
+  const PATH = `${dirname(process.execPath)}${delimiter}${process.env.PATH}`
+  const args = ['--noprofile', '--norc', '-eo', 'pipefail', '-c', script]
+  const { status, stdout, stderr } = spawnSync('bash', args, { cwd, env: { PATH, ...env }, encoding: 'utf8' })
+  return { status, log: stdout + stderr }
+}
+
+const mapValues = <T>(record: Readonly<Record<string, T>>, map: (value: T, key: string) => string): Strings =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]))
+
+/** The upload step, which is another action, is skipped. */
+export function runAction(workspace: string, inputs: Readonly<Record<string, unknown>>) {
+  const temp = folderWith({ summary: '' })
+  const context = new Map(
+    Object.entries(ACTION.inputs).map(([name, input]) => [`inputs.${name}`, String(inputs[name] ?? input.default)]),
+  )
+  const expand = (text: string): string => text.replace(/\$\{\{ (\S+) \}\}/g, (_, name) => context.get(name) ?? '')
+  const runnerEnv = {
+    GITHUB_ACTIONS: 'true',
+    GITHUB_ACTION_PATH: ROOT,
+    GITHUB_WORKSPACE: workspace,
+    GITHUB_OUTPUT: join(temp, 'output'),
+    GITHUB_STEP_SUMMARY: join(temp, 'summary'),
+    RUNNER_TEMP: temp,
+  }
+  let [status, log] = [0 as number | null, '']
+  for (const { id, run, env = {}, 'working-directory': folder = '.' } of ACTION.runs.steps) {
+    if (run === undefined || status !== 0) continue
+    writeFileSync(runnerEnv.GITHUB_OUTPUT, '')
+    const result = runBash(run, join(workspace, expand(folder)), { ...runnerEnv, ...mapValues(env, expand) })
+    status = result.status
+    log += result.log
+    for (const [, name, value] of readFileSync(runnerEnv.GITHUB_OUTPUT, 'utf8').matchAll(/^([^=\n]+)=(.*)$/gm))
+      context.set(`steps.${id}.outputs.${name}`, value!)
+  }
+  const outputs = mapValues(ACTION.outputs, ({ value }) => expand(value))
+  return { status, log, outputs, summary: readFileSync(runnerEnv.GITHUB_STEP_SUMMARY, 'utf8') }
+}
