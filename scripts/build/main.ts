@@ -1,4 +1,4 @@
-/** `npm run build`, which npm also runs as `prepare`: builds what the package ships, and skips what is up to date. */
+/** `npm run build`, which `prepare` also runs: builds what the package ships, and skips what is up to date. */
 import { copyFileSync, cpSync, rmSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { command, descriptions, library } from './bundle.js'
