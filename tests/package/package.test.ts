@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { get } from 'node:https'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
@@ -7,7 +7,7 @@ import { parse } from 'yaml'
 import { installedFiles, installPackage, kubefold, PROJECT, ROOT, succeed, withServer, write } from './consumer.ts'
 
 /** The last major version of vitest, and of its vite, that supports every Node 20. */
-const TEST_TOOLS = ['vitest@3.2.4', 'vite@6', 'typescript@5.9.3']
+const TEST_TOOLS = ['vitest@3.2.4', 'vite@6', 'typescript@5.9.3', '@types/node@20']
 
 const deployment = (label: string): string => `apiVersion: apps/v1
 kind: Deployment
@@ -168,16 +168,15 @@ describe('the library', () => {
     expect(files.filter((path) => /node_modules\/(?!kubefold\/|typescript\/)/.test(path))).toEqual([])
   })
 
-  // The declarations of vitest need skipLibCheck without @types/node.
   test('works in a vitest test that compiles with --strict', () => {
     typeCheck(['library'], { skipLibCheck: true })
     expect(runTests('library').numPassedTests).toBe(2)
   })
 
-  test.runIf(existsSync(join(ROOT, 'docs/library.md')))('runs the examples of docs/library.md', () => {
+  test('runs the examples of docs/library.md', () => {
     const count = writeExamples()
     expect(count).toBeGreaterThan(0)
-    typeCheck(['examples'], { skipLibCheck: true })
+    typeCheck(['examples'], { skipLibCheck: true, types: ['node'] })
     expect(runTests('examples').numPassedTests).toBeGreaterThanOrEqual(count)
   })
 })
