@@ -1,5 +1,7 @@
 /** `kubefold check`: reads the flags, runs the checker, and prints its report. */
 import { DEFAULT_CONFIG } from '../engine/check/config/config.ts'
+import type { Report } from '../engine/check/report.ts'
+import { checkSources, loadEnvironment, type RunOptions } from '../engine/check/run.ts'
 import { runChecksWith, tableText } from '../engine/check/spec/each.ts'
 import { stepFiles } from '../engine/check/spec/input-source.ts'
 import { loadConfig } from './check/config.ts'
@@ -16,14 +18,18 @@ import {
   sourceReader,
   writeReports,
 } from './check/report/index.ts'
-import { loadEnvironment, type RunOptions, runCheckCommand } from './check/run.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
+import { startProgress } from './progress.ts'
 import { seedOf } from './world-flags.ts'
 
 /** `--each`: runs every Check against each of the other files, in place of its own manifests. */
 async function runEach(args: ParsedArgs, paths: readonly string[]): Promise<number> {
   const [runs, checks] = [runsOf(args), manifestFiles(args.positionals)]
-  const { environment } = loadEnvironment(await loadConfig(args.positionals, args.text('config')), nodeCountOf(args))
+  const { environment } = loadEnvironment(
+    diskFiles,
+    await loadConfig(args.positionals, args.text('config')),
+    nodeCountOf(args),
+  )
   const options = { seed: seedOf(args), environment, ...(runs !== undefined && { runs }) }
   const rows = manifestFiles(paths).map(
     (other) =>
@@ -63,6 +69,15 @@ async function optionsOf(args: ParsedArgs): Promise<RunOptions> {
   return { ...flags, config, stdin: readStandardInput(args.positionals) }
 }
 
+function checkWithProgress(options: RunOptions): Report {
+  const progress = startProgress()
+  try {
+    return checkSources(diskFiles, { ...options, onProgress: (text) => progress.update(() => text) })
+  } finally {
+    progress.end()
+  }
+}
+
 async function run(args: ParsedArgs): Promise<number> {
   if (args.isSet('list-lints')) {
     console.log(listOfLints())
@@ -72,7 +87,7 @@ async function run(args: ParsedArgs): Promise<number> {
   if (each) return runEach(args, each.split(','))
   const files = reportFiles(args.list('report').join(',') || undefined)
   const options = await optionsOf(args)
-  const report = await runCheckCommand(options)
+  const report = checkWithProgress(options)
   const exit = exitCodeOf(report, { strict: args.isSet('strict'), allowInconclusive: args.isSet('allow-inconclusive') })
   const isJson = args.isSet('json')
   const style = { exit, verbose: args.isSet('verbose'), readSource: sourceReader(options.stdin) }

@@ -1,7 +1,5 @@
 /** The flags `--lint` and `--list-lints`. */
-import { resolve } from 'node:path'
 import { type Choice, choiceProblem, isEnabled, LINTS, parseSwitch } from '../../engine/check/lints/lints.ts'
-import type { Finding } from '../../engine/check/manifests/finding.ts'
 import { columns, type ParsedArgs, UsageError } from '../command.ts'
 
 function parseSetting(setting: string): readonly [string, boolean] {
@@ -24,13 +22,4 @@ export function listOfLints(): string {
     return [`${isEnabled(named, []) ? '*' : ' '} ${named.name}`, `${named.group}: ${description}${alias}`] as const
   })
   return `${columns(rows)}\n\nLints marked * are on by default. Change that with --lint NAME or --lint NAME=off, where NAME is a lint, a group or "all".`
-}
-
-/** Drops the lint findings in files that a Check lints with its own settings. */
-export function withoutLinted(
-  findings: readonly Finding[],
-  checks: readonly { readonly linted: readonly string[] }[],
-): readonly Finding[] {
-  const linted = new Set(checks.flatMap((check) => check.linted).map((file) => resolve(file)))
-  return findings.filter(({ lint, place }) => !lint || !linted.has(resolve(place.file)))
 }

@@ -1,0 +1,12 @@
+/** The link that replays a counterexample in the playground. The steps are in the fragment, which is never sent to a server. */
+import { deflateSync, strToU8 } from 'fflate'
+import type { Shared } from '../../cluster/history.ts'
+import { encodeBase64 } from '../../std/base64.ts'
+
+/** Where `kubefold course` and `npm start` serve the playground. */
+export const DEFAULT_PAGE = 'http://127.0.0.1:4321/playground/'
+
+export function replayLink(shared: Shared, page: string): string {
+  const encoded = encodeBase64([...deflateSync(strToU8(JSON.stringify(shared)))])
+  return `${page.replace(/#.*$/, '')}#s=${encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`
+}
