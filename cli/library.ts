@@ -1,32 +1,24 @@
-/**
- * The library as it is built: the engine, the usual cluster with its nodes ready, and beside it the texts that `kubectl explain` prints, which
- * are read when it is first typed.
- */
+/** The entry point of the built library. It adds a prebuilt default cluster, the disk, and the texts of `kubectl explain`. */
 import { lendDescriptions } from '../engine/api/descriptions.ts'
-import {
-  type Cluster,
-  type ClusterOptions,
-  clusterFrom,
-  loadWorld,
-  cluster as newCluster,
-  type World,
-} from '../engine/index.ts'
+import { type check as checkInMemory, loadWorld, type World } from '../engine/index.ts'
+import { checkOn } from '../engine/library/check.ts'
+import { clusterFactory } from '../engine/library/cluster.ts'
 import { installedDescriptions } from '../scripts/generate/descriptions.ts'
+import { diskFiles } from './check/files.ts'
+import { findConfig } from './check/find-config.ts'
 
-/** Written down by the build: bringing it up would take every file of tests a tenth of a second. */
+/** The default cluster, saved by the build. Starting it would cost every test file a tenth of a second. */
 declare const USUAL_WORLD: string
 
-let usual: World | undefined
+export const cluster = clusterFactory(() => loadWorld(USUAL_WORLD) as World)
 
-/** A cluster whose nodes are ready. */
-export function cluster(options: ClusterOptions = {}): Cluster {
-  const { nodes = 3, ...others } = options
-  if (nodes !== 3 || Object.keys(others).length > 0) return newCluster(options)
-  usual ??= loadWorld(USUAL_WORLD) as World
-  return clusterFrom(usual)
-}
+/** The bundle reaches Node's modules through `getBuiltinModule`, which browsers lack. */
+const hasDisk = typeof globalThis.process?.getBuiltinModule === 'function'
 
-let texts: ReturnType<Parameters<typeof lendDescriptions>[0]> | undefined
+export const check: typeof checkInMemory = (input, options) =>
+  checkOn(hasDisk ? { files: diskFiles, findConfig } : undefined, input, options)
+
+let texts: ReturnType<typeof installedDescriptions> | undefined
 
 lendDescriptions(() => (texts ??= installedDescriptions()))
 

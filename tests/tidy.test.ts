@@ -35,7 +35,7 @@ const FLOORS: readonly (readonly [RegExp, number])[] = [
   [/^engine\/cluster\//, 6],
   [/^engine\/(kubectl|helm)\//, 5],
   [/^engine\/check\//, 8],
-  [/^engine\/(index\.ts$|parts\/)/, 10],
+  [/^engine\/(index\.ts$|library\/|parts\/)/, 10],
 ]
 
 /** In a kind folder, what a controller needs is on floor 5; what the API server needs is on floor 1. */

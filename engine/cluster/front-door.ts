@@ -106,3 +106,9 @@ export function answerHttp(world: World, fact: HttpFact, call?: AtServer['call']
   const [after, response] = serve(world, fact, call)
   return after === world ? [world, response] : [announce(world, { ...after, happened: world.happened + 1 }), response]
 }
+
+/** Like `answerHttp`, and the API server also calls the webhooks and aggregated APIs that run in the cluster. */
+export function answerHttpWithWebhooks(world: World, fact: HttpFact): Served {
+  const [after, response] = serveWithOthers(world, fact)
+  return after === world ? [world, response] : [announce(world, { ...after, happened: world.happened + 1 }), response]
+}

@@ -106,6 +106,20 @@ export const command = {
 }
 
 /**
+ * Looks up Node's own modules at run time instead of importing them. In a browser they are empty.
+ * @type {Plugin}
+ */
+const optionalNodeModules = {
+  name: 'optional-node-modules',
+  setup(build) {
+    build.onResolve({ filter: /^node:/ }, ({ path }) => ({ path, namespace: 'optional' }))
+    build.onLoad({ filter: /^node:/, namespace: 'optional' }, ({ path }) => ({
+      contents: `module.exports = globalThis.process?.getBuiltinModule?.(${JSON.stringify(path)}) ?? {}`,
+    }))
+  },
+}
+
+/**
  * One file that imports nothing, so that it also works in a browser bundle.
  * @type {Target}
  */
@@ -123,7 +137,7 @@ export const library = {
       platform: 'neutral',
       mainFields: ['module', 'main'],
       define: { USUAL_WORLD: JSON.stringify(saveWorld(cluster().world())) },
-      plugins: [embedDescriptions],
+      plugins: [embedDescriptions, optionalNodeModules],
     })
   },
 }

@@ -61,7 +61,7 @@ interface Session extends ApplyOptions {
 const ADMINISTRATOR = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
 
 /** JSON.stringify throws on a bigint, which is how YAML integers above 2^53 are read. */
-function stringifyJson(value: unknown): string {
+export function stringifyJson(value: unknown): string {
   try {
     return JSON.stringify(value)
   } catch {

@@ -1,0 +1,55 @@
+/** The public types of `check`. */
+import type { ReportJson } from '../check/results/json.ts'
+import type { ConfigInput, LintOptions, ScenarioOptions } from './config-types.ts'
+import type { Duration, Manifests } from './types.ts'
+
+/** Files to check, as `kubefold check` finds them: manifests, kustomizations, Helm charts, Checks and `kubefold.yaml`. */
+export interface CheckFiles {
+  /** The contents of files by relative path. Without it, `paths` are read from the disk. */
+  readonly files?: Readonly<Record<string, string | Uint8Array>>
+  /** Files and folders. By default, all of `files`. */
+  readonly paths?: readonly string[]
+}
+
+export type CheckInput = CheckFiles | Manifests
+
+/** The flags of `kubefold check`. */
+export interface CheckOptions {
+  /** A Config as an object or as YAML text. By default, the `kubefold.yaml` nearest to `paths`. */
+  readonly config?: ConfigInput | string | undefined
+  /** By default, those of the Config. */
+  readonly scenarios?: ScenarioOptions | undefined
+  readonly lints?: LintOptions | undefined
+  /** Uses this many nodes with 2 CPUs and 4 GiB each. By default, the nodes come from the Config or are inferred. */
+  readonly nodes?: number | undefined
+  /**
+   * How long to wait for readiness.
+   * @defaultValue '15m'
+   */
+  readonly timeout?: Duration | undefined
+  /** @defaultValue 1 */
+  readonly seed?: number | undefined
+  /** The number of runs of each Check, instead of its `spec.runs`. */
+  readonly runs?: number | undefined
+  /** Only validates and lints. */
+  readonly static?: boolean | undefined
+  /** Warnings fail the check. */
+  readonly strict?: boolean | undefined
+  /** Every assumption is an error. */
+  readonly noAssumptions?: boolean | undefined
+  /** An inconclusive result has `exit` 0 instead of 4. */
+  readonly allowInconclusive?: boolean | undefined
+  /** The namespace of Helm releases and of objects that specify none. */
+  readonly namespace?: string | undefined
+  /** Paths of values files for Helm charts. */
+  readonly values?: readonly string[] | undefined
+  /** Values for Helm charts, as for `helm --set`. */
+  readonly set?: readonly string[] | undefined
+  /** Files and folders to skip, in .gitignore syntax. */
+  readonly exclude?: readonly string[] | undefined
+  /** The playground page that links to counterexamples open. */
+  readonly page?: string | undefined
+}
+
+/** What `kubefold check --json` prints. */
+export type CheckReport = ReportJson

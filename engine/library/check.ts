@@ -1,0 +1,147 @@
+/** `check`: what `kubefold check --json` does, as a function. */
+import { type Config, DEFAULT_CONFIG } from '../check/config/config.ts'
+import { stringifyJson } from '../check/manifests/apply.ts'
+import { exitCodeOf } from '../check/results/exit-code.ts'
+import { reportJson } from '../check/results/json.ts'
+import { checkSources } from '../check/run.ts'
+import { type FileTree, isFile, memoryFiles } from '../check/sources/file-tree.ts'
+import { textOf } from '../check/sources/text.ts'
+import { MAX_RUNS } from '../check/spec/check-file.ts'
+import { DEFAULT_PAGE } from '../check/spec/link.ts'
+import {
+  ARRAY,
+  BOOLEAN,
+  DURATION,
+  either,
+  fail,
+  integer,
+  isRecord,
+  millisOf,
+  NAME,
+  OBJECT,
+  requireOptions,
+  STRING,
+  STRINGS,
+  type,
+} from './arguments.ts'
+import type { CheckFiles, CheckInput, CheckOptions, CheckReport } from './check-types.ts'
+import { configOf } from './config.ts'
+import { manifestText } from './manifests.ts'
+import { MAX_NODES } from './start.ts'
+
+/** A file system, and how the Config of some paths is found in it. */
+export interface Disk {
+  readonly files: FileTree
+  readonly findConfig: (paths: readonly string[]) => string | undefined
+}
+
+interface Source extends Disk {
+  readonly paths: readonly string[]
+  readonly stdin?: string
+}
+
+const OPTIONS = {
+  config: either(OBJECT, STRING),
+  scenarios: either(STRING, ARRAY),
+  lints: OBJECT,
+  nodes: integer(1, MAX_NODES),
+  timeout: DURATION,
+  seed: integer(0, 2 ** 32 - 1),
+  runs: integer(1, MAX_RUNS),
+  static: BOOLEAN,
+  strict: BOOLEAN,
+  noAssumptions: BOOLEAN,
+  allowInconclusive: BOOLEAN,
+  namespace: NAME,
+  values: STRINGS,
+  set: STRINGS,
+  exclude: STRINGS,
+  page: NAME,
+}
+
+const CONTENTS = type(
+  'an object that maps paths to strings or bytes',
+  (value) => isRecord(value) && Object.values(value).every((one) => typeof one === 'string' || ArrayBuffer.isView(one)),
+)
+
+function inMemory(contents: NonNullable<CheckFiles['files']>): Disk {
+  const files = memoryFiles(contents)
+  const nearest = (path: string): string | undefined =>
+    ['yaml', 'yml'].map((ending) => `${path}/kubefold.${ending}`.slice(1)).find((file) => isFile(files, file)) ??
+    (path === '' ? undefined : nearest(path.replace(/\/[^/]*$/, '')))
+  const findConfig = (paths: readonly string[]): string | undefined => {
+    const found = new Set(
+      (paths.length > 0 ? paths : ['.']).flatMap((path) => nearest(files.realPath(path).replace(/\/$/, '')) ?? []),
+    )
+    if (found.size > 1)
+      fail(`check: the paths have different Configs (${[...found].join(', ')}). Check them separately.`)
+    return [...found][0]
+  }
+  return { files, findConfig }
+}
+
+const namesFiles = (input: CheckInput): input is CheckFiles =>
+  isRecord(input) && !('kind' in input) && ('files' in input || 'paths' in input)
+
+function sourceOf(input: CheckInput, disk: Disk | undefined): Source {
+  if (!namesFiles(input)) {
+    if (isRecord(input) && !('kind' in input) && Object.keys(input).some((key) => /\.(ya?ml|json)$/.test(key)))
+      fail('check: the input looks like a map of files. Pass it as check({ files }).')
+    const stdin = manifestText('check', input, 'To check files on disk, use check({ paths: [...] }).')
+    return { files: disk?.files ?? memoryFiles({}), findConfig: () => undefined, paths: ['-'], stdin }
+  }
+  const misplaced = Object.keys(input).find((key) => Object.hasOwn(OPTIONS, key))
+  if (misplaced) fail(`check: pass the option "${misplaced}" in the second argument: check(input, { ${misplaced} }).`)
+  requireOptions('check', input, { files: CONTENTS, paths: STRINGS })
+  const tree = input.files ? inMemory(input.files) : disk
+  if (!tree) fail('check: reading "paths" from the disk requires Node 20.16 or later. Pass the contents as "files".')
+  return { ...tree, paths: input.paths ?? [] }
+}
+
+function loadConfig({ files, findConfig, paths }: Source, given: CheckOptions['config']): Config {
+  const exists = (path: string): boolean => files.stat(path) !== undefined
+  if (given !== undefined) return configOf('check', given, 'config', { exists })
+  const file = findConfig(paths)
+  return file === undefined
+    ? DEFAULT_CONFIG
+    : { ...configOf('check', textOf(files, file), files.normalize(file), { exists }), file }
+}
+
+export function checkOn(disk: Disk | undefined, input: CheckInput, options: CheckOptions = {}): CheckReport {
+  requireOptions('check', options, OPTIONS)
+  const source = sourceOf(input, disk)
+  const { lints, scenarios } = configOf('check', { lints: options.lints, scenarios: options.scenarios })
+  const {
+    seed = 1,
+    runs,
+    namespace,
+    values,
+    set,
+    exclude,
+    page = DEFAULT_PAGE,
+    strict = false,
+    allowInconclusive = false,
+  } = options
+  if (options.static && scenarios.length > 0)
+    fail('check: the option "scenarios" needs the simulation, which "static" turns off. Remove one of the two.')
+  const report = checkSources(source.files, {
+    ...{ seed, runs, namespace, values, set, exclude, page, lints },
+    paths: source.paths,
+    stdin: source.stdin,
+    config: loadConfig(source, options.config),
+    timeout: millisOf('check: the timeout', options.timeout ?? '15m'),
+    nodeCount: options.nodes,
+    scenarios: options.scenarios === undefined ? undefined : scenarios,
+    isStatic: options.static ?? false,
+    forbidsAssumptions: options.noAssumptions ?? false,
+  })
+  return JSON.parse(stringifyJson(reportJson(report, exitCodeOf(report, { strict, allowInconclusive }))))
+}
+
+/**
+ * Validates, simulates and lints manifests, runs scenarios and Checks, and returns what `kubefold check --json` prints.
+ * Problems in the manifests are findings. It throws only if it is called incorrectly or finds nothing to check.
+ * @example
+ * const { outcome, findings } = check({ paths: ['deploy/'] }, { scenarios: ['drain'] })
+ */
+export const check = (input: CheckInput, options?: CheckOptions): CheckReport => checkOn(undefined, input, options)

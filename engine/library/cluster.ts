@@ -1,0 +1,99 @@
+/** Creates clusters: binds the methods to one mutable state. */
+import { act, run, settle } from '../cluster/run.ts'
+import type { World } from '../cluster/world.ts'
+import { applyObjects } from './apply.ts'
+import { fail, isRecord, millisOf, requireType, STRING, valueText } from './arguments.ts'
+import { validFact } from './facts.ts'
+import { faultsOf } from './faults.ts'
+import { readLogs } from './logs.ts'
+import { deleteObject, getObject, listEvents, listObjects } from './objects.ts'
+import { initialWorld, planOf } from './start.ts'
+import type { State } from './state.ts'
+import { runLine } from './terminal.ts'
+import type { Cluster, ClusterOptions, ListOptions, LogOptions } from './types.ts'
+import { waitFor } from './wait.ts'
+
+function freezeDeeply(value: unknown, seen = new Set<unknown>()): void {
+  if (typeof value !== 'object' || value === null || seen.has(value)) return
+  seen.add(value)
+  for (const part of Object.values(Object.freeze(value))) freezeDeeply(part, seen)
+}
+
+/** `protect` is called before the state is handed out. */
+function bind(world: World, protect: () => void): Cluster {
+  const state: State = { world }
+  const commit = <T>([next, result]: readonly [World, T?]): T => {
+    state.world = next
+    return result as T
+  }
+  const after = (subject: string, duration: unknown): number => state.world.now + millisOf(subject, duration)
+  const self: Cluster = {
+    ...faultsOf(state),
+    apply: (manifests, options) => commit(applyObjects(state.world, manifests, options)),
+    delete: (resource, key, options) => commit([deleteObject(state.world, resource, key, options)]),
+    get: (resource: string, key: string, namespace?: string) => getObject(state.world, resource, key, namespace),
+    list: (resource: string, scope?: string | ListOptions) => listObjects(state.world, resource, scope),
+    logs: (first: string, second?: string | LogOptions, options?: LogOptions) =>
+      typeof second === 'string'
+        ? readLogs(state.world, first, second, options)
+        : readLogs(state.world, 'pods', first, second),
+    events: (resource, key) => listEvents(state.world, resource, key),
+    run: (line) => {
+      requireType('run: the command line', line, STRING)
+      return commit(runLine(state.world, line))
+    },
+    waitFor: (predicate, options) => waitFor(state, predicate, self, options) as never,
+    settle: (limit = '10m') =>
+      commit([settle(state.world, limit === Number.POSITIVE_INFINITY ? limit : after('settle: the limit', limit))]),
+    advance: (duration) => commit([run(state.world, after('advance: the duration', duration))]),
+    now: () => state.world.now,
+    act: (fact) => commit([act(state.world, validFact(state.world, fact))]),
+    fork: () => bind(state.world, protect),
+    world: () => {
+      protect()
+      return state.world
+    },
+  }
+  return self
+}
+
+/**
+ * Returns a cluster that continues from a state: one from `world()`, or from `loadWorld`.
+ * @example const copy = clusterFrom(original.world())
+ */
+export function clusterFrom(world: World): Cluster {
+  if (typeof world === 'string')
+    fail(`clusterFrom: expected a world, but got the text ${valueText(String(world).slice(0, 200))}.`)
+  if (!isRecord(world) || !isRecord(world.server))
+    fail(`clusterFrom: expected the result of world() or loadWorld(), but got ${valueText(world)}.`)
+  return bind(world, () => {})
+}
+
+/** Makes clusters that share their initial state. It is frozen before any of them exposes it, so that none can change another. */
+function sharing(world: World): () => Cluster {
+  const frozen = new Set<unknown>()
+  return () => bind(world, () => freezeDeeply(world, frozen))
+}
+
+/** Tests start the same cluster again and again, so the last initial state is kept. `defaultWorld` is a prebuilt one for no options. */
+export function clusterFactory(defaultWorld?: () => World): (options?: ClusterOptions) => Cluster {
+  let last: { readonly key: string; readonly create: () => Cluster } | undefined
+  return (options = {}) => {
+    const plan = planOf(options)
+    const key = JSON.stringify(plan)
+    if (last?.key !== key) {
+      const isDefault = key === JSON.stringify(planOf({}))
+      last = { key, create: sharing(isDefault && defaultWorld ? defaultWorld() : initialWorld(plan)) }
+    }
+    return last.create()
+  }
+}
+
+/**
+ * Starts a cluster whose nodes are ready. By default it has three nodes.
+ * @example
+ * const { run, waitFor, get } = cluster({ nodes: 2 })
+ * run('kubectl create deployment web --image=nginx --replicas=3')
+ * waitFor(() => get('deployment', 'web')?.status.readyReplicas === 3)
+ */
+export const cluster: (options?: ClusterOptions) => Cluster = clusterFactory()

@@ -1,0 +1,169 @@
+/** Validates a fact from a caller. The reducer trusts its facts, and ignores or trips over malformed ones. */
+import type { Fact } from '../cluster/fact.ts'
+import type { World } from '../cluster/world.ts'
+import { sortedKeys } from '../std/sorted.ts'
+import {
+  ARRAY,
+  BOOLEAN,
+  type Fields,
+  fail,
+  integer,
+  MILLISECONDS,
+  NAME,
+  OBJECT,
+  oneOf,
+  optional,
+  requireFields,
+  requireKnown,
+  requireType,
+  STRING,
+  STRINGS,
+  type,
+} from './arguments.ts'
+
+const CLIENT = { client: NAME }
+const TERMINAL = { terminal: NAME }
+const MACHINE = { machine: NAME }
+const POD = { ...MACHINE, pod: NAME }
+const CONTAINER = { ...POD, container: NAME }
+const LINK = {
+  between: type('an array of two node names', (value) => STRINGS.accepts(value) && (value as string[]).length === 2),
+}
+const FLAG = optional(BOOLEAN)
+
+const FIELDS: Readonly<Record<Fact['type'], Fields>> = {
+  'machine/crashed': MACHINE,
+  'machine/booted': MACHINE,
+  'machine/added': { specification: OBJECT },
+  'link/cut': LINK,
+  'link/healed': LINK,
+  'component/crashed': { ...CLIENT, restartAfter: MILLISECONDS, afterWrites: optional(integer(0)) },
+  'component/started': CLIENT,
+  'watch/stalled': CLIENT,
+  'watch/resumed': CLIENT,
+  'watch/dropped': CLIENT,
+  'requests/lost': { ...CLIENT, count: integer(0), answer: FLAG },
+  'cloud/touched': { deed: OBJECT },
+  'calm/restored': {},
+  'images/configured': { settings: OBJECT },
+  'http/arrived': { request: OBJECT, user: optional(OBJECT), certificate: optional(STRING) },
+  'line/entered': { ...TERMINAL, line: STRING, inPause: FLAG },
+  'key/pressed': { ...TERMINAL, press: oneOf('interrupt', 'endOfInput') },
+  'file/saved': { ...TERMINAL, path: NAME, text: STRING },
+  'page/fetched': { address: NAME, page: type('a page', (value) => value !== null) },
+  'program/woke': TERMINAL,
+  'control-plane/happened': { event: OBJECT },
+  'changes/delivered': CLIENT,
+  'key/taken': CLIENT,
+  'key/due': { ...CLIENT, key: STRING },
+  'request/arrived': { ...CLIENT, key: STRING, asks: integer(0) },
+  'ask/arrived': { from: NAME, ask: OBJECT, tag: optional(STRING) },
+  'cycle/due': CLIENT,
+  'backoff/flushed': CLIENT,
+  'unschedulable/flushed': CLIENT,
+  'reservation/checked': { ...CLIENT, pod: NAME },
+  'kubelet/started': MACHINE,
+  'kubelet/stopped': MACHINE,
+  'node/statusDue': MACHINE,
+  'node/judged': MACHINE,
+  'files/changed': MACHINE,
+  'login/opened': { ...MACHINE, session: NAME, command: optional(STRING), terminal: FLAG },
+  'service/asked': {
+    ...MACHINE,
+    service: NAME,
+    verb: oneOf('start', 'stop', 'restart', 'enable', 'disable', 'retry', 'found'),
+  },
+  'mirror/missed': POD,
+  'pod/due': { ...POD, at: MILLISECONDS },
+  'pod/relisted': POD,
+  'pod/forgotten': POD,
+  'resize/retried': POD,
+  'status/retried': POD,
+  'volumes/refreshed': POD,
+  'deadline/passed': POD,
+  'disk/measured': POD,
+  'mount/retried': { ...POD, at: MILLISECONDS },
+  'sandbox/created': POD,
+  'sandbox/stopped': POD,
+  'image/pulled': { ...MACHINE, image: NAME },
+  'image/pullFailed': { ...MACHINE, image: NAME, message: STRING },
+  'container/started': CONTAINER,
+  'container/typed': { ...CONTAINER, text: STRING },
+  'process/woke': { ...POD, process: NAME, at: MILLISECONDS },
+  'process/killed': { ...CONTAINER, signal: optional(NAME) },
+  'session/opened': { ...CONTAINER, session: NAME, argv: STRINGS, terminal: FLAG },
+  'session/typed': { ...MACHINE, pod: STRING, session: NAME, text: STRING },
+  'session/closed': { ...MACHINE, pod: STRING, session: NAME },
+  'grace/ended': CONTAINER,
+  'hook/finished': { ...CONTAINER, hook: oneOf('postStart', 'preStop'), problem: optional(STRING) },
+  'probe/due': { ...CONTAINER, probe: NAME, at: MILLISECONDS },
+  'probe/answered': {
+    ...CONTAINER,
+    probe: NAME,
+    askedAt: MILLISECONDS,
+    answer: type('a probe result', (value) => value !== null),
+  },
+}
+
+const CLOUD_ACTIONS: Readonly<Record<string, Fields>> = {
+  rent: {},
+  stop: MACHINE,
+  start: MACHINE,
+  giveBack: MACHINE,
+  fail: { saying: STRING },
+  slowDown: { to: MILLISECONDS },
+  mend: {},
+}
+
+/** The end of a link that stands for clients outside the cluster. */
+const OUTSIDE = 'outside'
+
+export const requireNode = (call: string, world: World, name: unknown): void =>
+  requireKnown(call, 'node', name, sortedKeys(world.machines))
+
+const clientsOf = ({ controllers, cohorts, machines }: World): readonly string[] => [
+  ...sortedKeys(controllers),
+  ...sortedKeys(cohorts),
+  ...sortedKeys(machines),
+]
+
+function requireTargets(call: string, world: World, fact: Fact): void {
+  if ('machine' in fact) requireNode(call, world, fact.machine)
+  else if ('terminal' in fact) requireKnown(call, 'terminal', fact.terminal, sortedKeys(world.terminals))
+  if ('client' in fact) requireKnown(call, 'client', fact.client, clientsOf(world))
+  if ('between' in fact) for (const end of fact.between) if (end !== OUTSIDE) requireNode(call, world, end)
+}
+
+function requireNested(call: string, world: World, fact: Fact): void {
+  const need = (field: string, value: unknown, expected = NAME): void =>
+    requireType(`${call}: field "${field}"`, value, expected)
+  if (fact.type === 'machine/added') {
+    need('specification.name', fact.specification.name)
+    need('specification.address', fact.specification.address)
+  } else if (fact.type === 'http/arrived') {
+    need('request.method', fact.request.method)
+    need('request.path', fact.request.path)
+    need('request.headers', fact.request.headers, OBJECT)
+  } else if (fact.type === 'images/configured') {
+    need('settings.rules', fact.settings.rules, ARRAY)
+  } else if (fact.type === 'control-plane/happened' && !world.controlPlane) {
+    fail(`${call}: the cluster has no control plane nodes. Create it with the option "controlPlanes".`)
+  } else if (fact.type === 'cloud/touched') {
+    if (!world.cloud) fail(`${call}: the cluster has no cloud provider. Create it with the option "cloud".`)
+    requireKnown(call, 'cloud action', fact.deed.do, Object.keys(CLOUD_ACTIONS))
+    requireFields(call, 'field', fact.deed, { do: NAME, ...CLOUD_ACTIONS[fact.deed.do] })
+    if ('machine' in fact.deed) requireNode(call, world, fact.deed.machine)
+  }
+}
+
+/** Returns a copy, because the cluster keeps parts of a fact and the caller may change the original. */
+export function validFact(world: World, fact: Fact): Fact {
+  requireType('act: the fact', fact, OBJECT)
+  requireKnown('act', 'fact type', fact.type, Object.keys(FIELDS))
+  const call = `act("${fact.type}")`
+  requireFields(call, 'field', fact, { type: NAME, ...FIELDS[fact.type] })
+  const copy: Fact = JSON.parse(JSON.stringify(fact))
+  requireTargets(call, world, copy)
+  requireNested(call, world, copy)
+  return copy
+}

@@ -1,0 +1,33 @@
+/** Sends HTTP requests to the API server as the cluster administrator. */
+import type { Status } from '../api/status.ts'
+import { stringifyJson } from '../check/manifests/apply.ts'
+import { answerHttpWithWebhooks } from '../cluster/front-door.ts'
+import type { World } from '../cluster/world.ts'
+import { fail } from './arguments.ts'
+
+export interface Response<Body> {
+  readonly world: World
+  /** A copy that shares nothing with the cluster. */
+  readonly body: Body
+  readonly failure: Status | undefined
+}
+
+const USER = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
+const USER_AGENT = 'kubefold'
+
+export function request<Body>(
+  before: World,
+  method: 'GET' | 'POST' | 'PATCH' | 'DELETE',
+  path: string,
+  content?: unknown,
+  contentType = 'application/json',
+): Response<Body> {
+  const headers = { 'user-agent': USER_AGENT, 'content-type': contentType }
+  const sent = { method, path, headers, body: content === undefined ? '' : stringifyJson(content) }
+  const [world, response] = answerHttpWithWebhooks(before, { type: 'http/arrived', request: sent, user: USER })
+  const body = JSON.parse(typeof response.body === 'string' ? response.body : stringifyJson(response.body))
+  return { world, body, failure: response.code >= 400 ? body : undefined }
+}
+
+export const succeeded = <Body>(call: string, response: Response<Body>): Response<Body> =>
+  response.failure ? fail(`${call}: ${response.failure.message}`) : response

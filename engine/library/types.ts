@@ -1,0 +1,178 @@
+/** The public types of a cluster. */
+
+import type { Fact } from '../cluster/fact.ts'
+import type { World } from '../cluster/world.ts'
+import type { ConfigInput, ImageOptions, NodePoolOptions } from './config-types.ts'
+import type { KubernetesObject, ObjectOf, ResourceName } from './resource-types.ts'
+
+/** Simulated time: milliseconds, or a string such as `'30s'`, `'2m'` or `'1h30m'`. */
+export type Duration = number | string
+
+/** YAML or JSON text with any number of documents, an object, or a list of these. */
+export type Manifests = string | object | readonly (string | object)[]
+
+export interface ClusterOptions {
+  /**
+   * The number of worker nodes, each with 2 CPUs and 4 GiB, or node pools. Overrides the nodes of `config`.
+   * @defaultValue 3
+   */
+  readonly nodes?: number | readonly NodePoolOptions[] | undefined
+  /** How containers behave. With this option, an image that kubefold has no model of runs as a stand-in. */
+  readonly images?: readonly ImageOptions[] | undefined
+  /** The contents of `kubefold.yaml`, as an object or as YAML text. Its nodes and images apply, and unknown images run as stand-ins. */
+  readonly config?: ConfigInput | string | undefined
+  /** The number of control plane nodes, set up as by kubeadm. By default, the control plane runs outside the nodes. */
+  readonly controlPlanes?: number | undefined
+  /** The Kubernetes version, such as `v1.35.7`. Requires `controlPlanes`. By default, the latest. */
+  readonly version?: string | undefined
+  /** Starts machines without a cluster, for `kubeadm init` and `kubeadm join`. */
+  readonly bare?: boolean | undefined
+  /** Runs the nodes at a cloud provider. They stay tainted until `add-ons/cloud-controller-manager.yaml` is applied. */
+  readonly cloud?: boolean | undefined
+  /**
+   * The same seed and the same calls give the same names, timings and results.
+   * @defaultValue 1
+   */
+  readonly seed?: number | undefined
+  /** Files for the home directory of the terminal, by relative path. */
+  readonly files?: Readonly<Record<string, string>> | undefined
+}
+
+/** The result of a command line. */
+export interface Answer {
+  readonly out: string
+  readonly err: string
+  /** The exit code. It is 124 if the command waits for input, or still runs after an hour of simulated time. */
+  readonly code: number
+}
+
+export interface ListOptions {
+  /** By default, all namespaces. */
+  readonly namespace?: string | undefined
+  /** `'app=web,tier!=cache'` or `{ app: 'web' }` */
+  readonly labelSelector?: string | Readonly<Record<string, string>> | undefined
+  /** `'status.phase=Running'` */
+  readonly fieldSelector?: string | undefined
+}
+
+export interface ApplyOptions {
+  /**
+   * The namespace of objects that specify none.
+   * @defaultValue 'default'
+   */
+  readonly namespace?: string | undefined
+}
+
+export interface DeleteOptions {
+  /** Overrides the `terminationGracePeriodSeconds` of a Pod. 0 removes it at once. */
+  readonly gracePeriodSeconds?: number | undefined
+  /** @defaultValue 'Background' */
+  readonly propagationPolicy?: 'Background' | 'Foreground' | 'Orphan' | undefined
+  /** Does nothing, instead of throwing, if the object does not exist. */
+  readonly ignoreNotFound?: boolean | undefined
+}
+
+export interface LogOptions {
+  /** By default, the Pod's default container. */
+  readonly container?: string | undefined
+  /** Reads the log of the container's previous run. */
+  readonly previous?: boolean | undefined
+  /** The number of lines from the end. By default, all. */
+  readonly tail?: number | undefined
+}
+
+export interface WaitOptions {
+  /** @defaultValue '5m' */
+  readonly timeout?: Duration | undefined
+}
+
+export interface DrainOptions extends WaitOptions {
+  /**
+   * With `false`, the drain continues in the background while time passes.
+   * @defaultValue true
+   */
+  readonly wait?: boolean | undefined
+}
+
+/** Faults take effect at once. Except for `drain`, no time passes, so the cluster has not reacted yet when they return. */
+export interface Faults {
+  /** The node loses power, and stays down until `restartNode`. */
+  readonly crashNode: (node: string) => void
+  /** Boots a crashed node, or power-cycles a running one. */
+  readonly restartNode: (node: string) => void
+  /** Runs `kubectl drain --ignore-daemonsets --delete-emptydir-data --force`. Throws if it does not finish in time. */
+  readonly drain: (node: string, options?: DrainOptions) => void
+  /** Marks the node as unschedulable. */
+  readonly cordon: (node: string) => void
+  /** Marks the node as schedulable. */
+  readonly uncordon: (node: string) => void
+  /** Drops all packets between two nodes or groups of nodes. Without `others`, between `nodes` and all other nodes. */
+  readonly partition: (nodes: string | readonly string[], others?: string | readonly string[]) => void
+  /** Ends a partition. Without arguments, ends all partitions. */
+  readonly heal: (nodes?: string | readonly string[], others?: string | readonly string[]) => void
+  /** Kills one running container of a Pod, or all of them. The kubelet then follows the `restartPolicy`. */
+  readonly crashContainer: (pod: string, container?: string) => void
+  /** Stops the kubelet of a node for `downtime` (default: 10s). Its containers keep running. */
+  readonly crashKubelet: (node: string, downtime?: Duration) => void
+  /** Stops a controller or `kube-scheduler` for `downtime` (default: 10s). It restarts with an empty cache. */
+  readonly crashController: (controller: string, downtime?: Duration) => void
+  /** Withholds watch events from a controller or `kube-scheduler` for `duration`, so that its cache is stale. */
+  readonly delayWatch: (controller: string, duration: Duration) => void
+}
+
+/**
+ * A simulated cluster. Its methods are synchronous and may be destructured. A `key` is `namespace/name`, or a name
+ * alone for an object that is cluster-scoped or in the namespace `default`.
+ */
+export interface Cluster extends Faults {
+  /**
+   * Creates or updates objects, like `kubectl apply --server-side --force-conflicts --validate=strict`, and returns
+   * them as stored. If one is rejected, throws with its place and the API server's message, and applies none.
+   */
+  readonly apply: (manifests: Manifests, options?: ApplyOptions) => KubernetesObject[]
+  /** Requests the deletion of an object. It does not wait for grace periods or finalizers. */
+  readonly delete: (resource: ResourceName | (string & {}), key: string, options?: DeleteOptions) => void
+  /** Returns a copy of an object as the API serves it, or undefined. Accepts the resource names that kubectl accepts. */
+  readonly get: {
+    <Name extends ResourceName>(resource: Name, key: string, namespace?: string): ObjectOf<Name> | undefined
+    <T = KubernetesObject>(resource: string, key: string, namespace?: string): T | undefined
+  }
+  /** Returns copies of the objects in one namespace, or by default in all namespaces. */
+  readonly list: {
+    <Name extends ResourceName>(resource: Name, namespaceOrOptions?: string | ListOptions): ObjectOf<Name>[]
+    <T = KubernetesObject>(resource: string, namespaceOrOptions?: string | ListOptions): T[]
+  }
+  /** Returns the log of a Pod, or of one Pod of a workload: `logs('shop/web-0')`, `logs('job', 'shop/migrate')`. */
+  readonly logs: {
+    (pod: string, options?: LogOptions): string
+    (resource: ResourceName, key: string, options?: LogOptions): string
+  }
+  /** Returns Events, oldest first: all of them, those about a resource, or those about one object. */
+  readonly events: (resource?: ResourceName | (string & {}), key?: string) => ObjectOf<'events'>[]
+  /** Runs a shell command line, and lets time pass until it ends or waits for input. A failed command does not throw. */
+  readonly run: (line: string) => Answer
+  /**
+   * Lets time pass until `predicate` returns a truthy value, and returns that value. After the timeout, throws an
+   * error that lists what is not ready and why.
+   * @example waitFor(() => get('job', 'migrate')?.status.succeeded, { timeout: '2m' })
+   */
+  readonly waitFor: <T>(
+    predicate: (cluster: Cluster) => T,
+    options?: WaitOptions,
+  ) => Exclude<T, false | 0 | '' | null | undefined>
+  /**
+   * Lets time pass until nothing has been written to the API for 10 seconds, but at most `limit` (default: 10m).
+   * Quiet does not mean ready: a running Job or a Pod in back-off writes nothing. Use `waitFor` to wait for a state.
+   */
+  readonly settle: (limit?: Duration) => void
+  /** Lets exactly this much time pass. */
+  readonly advance: (duration: Duration) => void
+  /** The simulated time since the cluster was created, in milliseconds. */
+  readonly now: () => number
+  /** Applies a low-level fact, such as a fault that has no method. Throws if it is malformed or its target is unknown. */
+  readonly act: (fact: Fact) => void
+  /** Returns an independent cluster that starts from the current state. */
+  readonly fork: () => Cluster
+  /** Returns the current state, for `saveWorld`, `hashWorld` and `clusterFrom`. It is read-only, and its fields are internal. */
+  readonly world: () => World
+}

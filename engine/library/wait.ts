@@ -1,0 +1,84 @@
+/** `waitFor`, and the explanation of its timeout. */
+import { controllerOf, keyOf } from '../api/object.ts'
+import { judge } from '../check/manifests/readiness.ts'
+import { run } from '../cluster/run.ts'
+import type { World } from '../cluster/world.ts'
+import { listObjects } from '../etcd/store.ts'
+import { formatDuration } from '../std/duration.ts'
+import { type Millis, seconds } from '../std/time.ts'
+import { DURATION, fail, isRecord, millisOf, requireOptions, requireType, type, valueText } from './arguments.ts'
+import type { State } from './state.ts'
+import type { WaitOptions } from './types.ts'
+
+export const DEFAULT_TIMEOUT = '5m'
+
+const STEP: Millis = 100
+const MAX_REPORTED = 10
+
+const JUDGED = [
+  'nodes',
+  'deployments.apps',
+  'statefulsets.apps',
+  'daemonsets.apps',
+  'replicasets.apps',
+  'replicationcontrollers',
+  'jobs.batch',
+  'pods',
+  'services',
+]
+
+/** A Pod or ReplicaSet with a controller is explained by that controller. */
+const COVERED_BY_OWNER = ['pods', 'replicasets.apps']
+
+function unreadyObjects(world: World): readonly string[] {
+  return JUDGED.flatMap((resource) =>
+    listObjects(world.server.store, resource).flatMap((object) => {
+      if (COVERED_BY_OWNER.includes(resource) && controllerOf(object)) return []
+      const verdict = judge(world, resource, keyOf(object))
+      if (verdict.is !== 'not ready') return []
+      return [[`  ${object.kind} ${keyOf(object)}: ${verdict.says}`, ...verdict.why().because].join('\n    ')]
+    }),
+  )
+}
+
+function timeoutMessage(world: World, timeout: Millis, value: unknown): string {
+  const unready = unreadyObjects(world)
+  const more = unready.length > MAX_REPORTED ? [`  and ${unready.length - MAX_REPORTED} more`] : []
+  return [
+    `waitFor: timed out after ${formatDuration(timeout)} of simulated time. The predicate last returned ${valueText(value)}.`,
+    unready.length > 0 ? 'Not ready:' : 'All nodes, workloads and Services are ready, so check the predicate itself.',
+    ...unready.slice(0, MAX_REPORTED),
+    ...more,
+  ].join('\n')
+}
+
+/** Runs to the end of the first step in which something is written, but for at most a second. */
+function untilChange(before: World, deadline: Millis): World {
+  const limit = Math.min(before.now + seconds(1), deadline)
+  let world = before
+  while (world.now < limit && world.server.store.revision === before.server.store.revision)
+    world = run(world, Math.min(world.now + STEP, limit))
+  return world
+}
+
+const FUNCTION = type('a function', (value) => typeof value === 'function')
+
+export function waitFor<T, Argument>(
+  state: State,
+  predicate: (argument: Argument) => T,
+  argument: Argument,
+  options: WaitOptions = {},
+): T {
+  requireType('waitFor: the predicate', predicate, FUNCTION)
+  requireOptions('waitFor', options, { timeout: DURATION })
+  const timeout = millisOf('waitFor: the timeout', options.timeout ?? DEFAULT_TIMEOUT)
+  const deadline = state.world.now + timeout
+  for (;;) {
+    const value = predicate(argument)
+    if (isRecord(value) && typeof value.then === 'function')
+      fail('waitFor: the predicate returned a Promise. It must be synchronous, like all methods of a cluster.')
+    if (value) return value
+    if (state.world.now >= deadline) fail(timeoutMessage(state.world, timeout, value))
+    state.world = untilChange(state.world, deadline)
+  }
+}
