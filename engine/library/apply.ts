@@ -81,8 +81,9 @@ export function applyObjects(
     const manifest = prepared(original, kind, options.namespace)
     const response = write(world, manifest, kind)
     if (response.failure) {
-      const problems = rejectionFindings(manifest, kind, response.failure).map(findingText)
-      fail(`apply: ${problems.join('\n')}\nThe API server responded: ${response.failure.message}`)
+      const { message = '' } = response.failure
+      const problems = rejectionFindings(manifest, kind, response.failure).map(findingText).join('\n')
+      fail(`apply: ${problems}${problems.includes(message) ? '' : `\nThe API server responded: ${message}`}`)
     }
     world = PROCESSED_FIRST.includes(kindOf(manifest))
       ? run(response.world, response.world.now + seconds(1))

@@ -7,7 +7,7 @@ import { bareCloudCluster } from '../cluster/presets/in-cloud.ts'
 import { stackedCluster } from '../cluster/presets/kubeadm.ts'
 import { act, settle } from '../cluster/run.ts'
 import type { World } from '../cluster/world.ts'
-import { LATEST } from '../machine/releases.ts'
+import { ALL_SERIES, isSeries, LATEST, seriesOf } from '../machine/releases.ts'
 import type { ImageRule } from '../machine/runtime/image-settings.ts'
 import { minutes } from '../std/time.ts'
 import { ARRAY, BOOLEAN, either, fail, integer, OBJECT, requireOptions, STRING, STRING_MAP, type } from './arguments.ts'
@@ -48,6 +48,8 @@ function requireCompatible({ nodes, controlPlanes, version, bare, cloud }: Plan)
   if (kubeadmOption && typeof nodes !== 'number')
     fail(`cluster: node pools cannot be combined with the option "${kubeadmOption}". Set "nodes" to a number.`)
   if (version === undefined || version === LATEST) return
+  if (!isSeries(seriesOf(version)))
+    fail(`cluster: the version ${version} is not modelled. Use a patch release of ${ALL_SERIES.join(', ')}.`)
   if (bare) fail(`cluster: the option "version" cannot be combined with "bare": the machines have kubeadm ${LATEST}.`)
   if (controlPlanes === 0)
     fail(`cluster: the option "version" requires "controlPlanes". Add controlPlanes: 1, or remove it to get ${LATEST}.`)

@@ -106,7 +106,10 @@ export interface Faults {
   readonly cordon: (node: string) => void
   /** Marks the node as schedulable. */
   readonly uncordon: (node: string) => void
-  /** Drops all packets between two nodes or groups of nodes. Without `others`, between `nodes` and all other nodes. */
+  /**
+   * Drops packets between two nodes or groups of nodes; without `others`, between `nodes` and all other nodes.
+   * Kubelets still reach the API server, so the nodes stay Ready.
+   */
   readonly partition: (nodes: string | readonly string[], others?: string | readonly string[]) => void
   /** Ends a partition. Without arguments, ends all partitions. */
   readonly heal: (nodes?: string | readonly string[], others?: string | readonly string[]) => void
