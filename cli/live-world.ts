@@ -1,6 +1,6 @@
 /**
- * A world that lives in real time: its clock follows the wall's, times a speed. Whoever asks sees it as it is at that moment, whoever
- * acts on it acts then, and those who listen are told whenever something happened.
+ * Runs a world in real time: its clock follows the wall clock, multiplied by a speed. Reads and changes first bring the world up to
+ * date, and listeners are notified after each change.
  */
 import { nextFact, run } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
@@ -8,110 +8,110 @@ import { nextDue, takeNext } from '../engine/std/agenda.ts'
 
 export interface LiveWorld {
   readonly now: () => World
-  /** Does something to the world now, and says what came of it. */
-  readonly change: <Result>(happen: (world: World) => readonly [World, Result]) => Result
+  /** Applies a change at the current time and returns its result. */
+  readonly change: <Result>(apply: (world: World) => readonly [World, Result]) => Result
   /** Calls back after each change, until the returned function is called. */
   readonly listen: (listener: () => void) => () => void
   readonly stop: () => void
 }
 
-/** So many facts at a time; between them requests are answered. */
-const SLICE = 2000
-/** When the machine cannot keep up by so much, the world's clock goes slower than was asked for. */
-const MOST_BEHIND = 1000
-const LONGEST_SLEEP = 1000
+/** The number of facts in a batch. Requests are served between batches. */
+const BATCH_SIZE = 2000
+/** If the simulation lags by more than this, its clock slows down instead of catching up. */
+const MAX_LAG_MS = 1000
+const MAX_SLEEP_MS = 1000
 
-/** The world without its next fact, which could not be carried out. */
-function passOver(world: World, problem: unknown): World {
+/** Reports the fact that threw an error, and returns the world without it. */
+function skipFact(world: World, error: unknown): World {
   const fact = JSON.stringify(nextFact(world)) ?? 'nothing'
   process.stderr.write(
-    `kubefold: internal error: ${(problem as Error).message} at ${world.now}ms, seed ${world.seed}, by ${fact.slice(0, 200)}\n`,
+    `kubefold: internal error: ${(error as Error).message} at ${world.now}ms, seed ${world.seed}, by ${fact.slice(0, 200)}\n`,
   )
   const next = takeNext(world.agenda)
   return next ? { ...world, agenda: next.rest } : world
 }
 
-interface Clockwork {
+interface Runner {
   readonly speed: number
   readonly listeners: Set<() => void>
   world: World
-  /** An instant of both clocks. */
+  /** The same instant on both clocks. */
   anchor: { readonly wall: number; readonly world: number }
   timer: NodeJS.Timeout | undefined
   isStopped: boolean
 }
 
-const worldTime = ({ anchor, speed }: Clockwork): number =>
+const worldTime = ({ anchor, speed }: Runner): number =>
   Math.floor(anchor.world + (performance.now() - anchor.wall) * speed)
 
-const isBehind = ({ world }: Clockwork, target: number): boolean =>
+const isBehind = ({ world }: Runner, target: number): boolean =>
   (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) <= target
 
-function catchUp(clockwork: Clockwork): World {
-  const target = worldTime(clockwork)
+function catchUp(runner: Runner): World {
+  const target = worldTime(runner)
   try {
-    clockwork.world = run(clockwork.world, target, SLICE)
-  } catch (problem) {
-    clockwork.world = passOver(clockwork.world, problem)
+    runner.world = run(runner.world, target, BATCH_SIZE)
+  } catch (error) {
+    runner.world = skipFact(runner.world, error)
   }
-  const { world, speed } = clockwork
-  if (isBehind(clockwork, target) && target - world.now > MOST_BEHIND * speed)
-    clockwork.anchor = { wall: performance.now(), world: world.now }
+  const { world, speed } = runner
+  if (isBehind(runner, target) && target - world.now > MAX_LAG_MS * speed)
+    runner.anchor = { wall: performance.now(), world: world.now }
   return world
 }
 
-/** A listener that fails is not asked again. */
-function tell({ listeners }: Clockwork): void {
+/** A listener that throws is removed. */
+function notify({ listeners }: Runner): void {
   for (const listener of [...listeners])
     try {
       listener()
-    } catch (problem) {
+    } catch (error) {
       listeners.delete(listener)
-      process.stderr.write(`kubefold: internal error: ${(problem as Error).stack ?? String(problem)}\n`)
+      process.stderr.write(`kubefold: internal error: ${(error as Error).stack ?? String(error)}\n`)
     }
 }
 
-function sleepLength(clockwork: Clockwork): number {
-  const due = nextDue(clockwork.world.agenda)
-  if (due === undefined) return LONGEST_SLEEP
-  return Math.min(LONGEST_SLEEP, Math.max(0, (due - worldTime(clockwork)) / clockwork.speed))
+function sleepLength(runner: Runner): number {
+  const due = nextDue(runner.world.agenda)
+  if (due === undefined) return MAX_SLEEP_MS
+  return Math.min(MAX_SLEEP_MS, Math.max(0, (due - worldTime(runner)) / runner.speed))
 }
 
-function sleep(clockwork: Clockwork): void {
-  clearTimeout(clockwork.timer)
-  if (!clockwork.isStopped) clockwork.timer = setTimeout(() => wake(clockwork), sleepLength(clockwork))
+function sleep(runner: Runner): void {
+  clearTimeout(runner.timer)
+  if (!runner.isStopped) runner.timer = setTimeout(() => wake(runner), sleepLength(runner))
 }
 
-function wake(clockwork: Clockwork): void {
-  const before = clockwork.world
-  if (catchUp(clockwork) !== before) tell(clockwork)
-  sleep(clockwork)
+function wake(runner: Runner): void {
+  const before = runner.world
+  if (catchUp(runner) !== before) notify(runner)
+  sleep(runner)
 }
 
-function change<Result>(clockwork: Clockwork, happen: (world: World) => readonly [World, Result]): Result {
-  const before = catchUp(clockwork)
-  const [after, result] = happen(before)
+function change<Result>(runner: Runner, apply: (world: World) => readonly [World, Result]): Result {
+  const before = catchUp(runner)
+  const [after, result] = apply(before)
   if (after === before) return result
-  clockwork.world = after
-  tell(clockwork)
-  sleep(clockwork)
+  runner.world = after
+  notify(runner)
+  sleep(runner)
   return result
 }
 
 export function liveWorld(world: World, speed: number): LiveWorld {
   const anchor = { wall: performance.now(), world: world.now }
-  const clockwork: Clockwork = { speed, listeners: new Set(), world, anchor, timer: undefined, isStopped: false }
-  sleep(clockwork)
+  const runner: Runner = { speed, listeners: new Set(), world, anchor, timer: undefined, isStopped: false }
+  sleep(runner)
   return {
-    now: () => catchUp(clockwork),
-    change: (happen) => change(clockwork, happen),
+    now: () => catchUp(runner),
+    change: (apply) => change(runner, apply),
     listen: (listener) => {
-      clockwork.listeners.add(listener)
-      return () => clockwork.listeners.delete(listener)
+      runner.listeners.add(listener)
+      return () => runner.listeners.delete(listener)
     },
     stop: () => {
-      clockwork.isStopped = true
-      clearTimeout(clockwork.timer)
+      runner.isStopped = true
+      clearTimeout(runner.timer)
     },
   }
 }

@@ -1,4 +1,4 @@
-/** What a terminal has printed since one last looked. */
+/** Reads the state and the new output of the simulated terminal. */
 import { askedWith, isAtPrompt, type PrintedText } from '../../engine/cluster/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { lastKey, sortedEntries } from '../../engine/std/sorted.ts'
@@ -9,24 +9,24 @@ export const isQuiet = (world: World): boolean => isAtPrompt(terminalOf(world, T
 
 export const lastCode = (world: World): number => terminalOf(world, TERMINAL).shell.tasks[0]!.scope.lastCode
 
-/** The prompt of a shell in a container, where one asks for a line. */
+/** The prompt of a shell in a container, if one is waiting for input. */
 export const askedIn = (world: World): string | undefined => askedWith(terminalOf(world, TERMINAL))
 
-/** Of a command that is not complete yet. */
+/** Whether a multi-line command is still incomplete. */
 export const isPending = (world: World): boolean => terminalOf(world, TERMINAL).pending !== ''
 
 export interface Reader {
-  /** Pieces that are new in this world; what was typed is not among them, nor is a prompt at which nothing was typed yet. */
+  /** The output since the last call, without echoed input and without a trailing prompt. */
   readonly take: (world: World) => readonly PrintedText[]
 }
 
-/** `wasShown` is asked for each typed line, in turn: a line that was typed ahead is shown again behind the prompt when it is run. */
+/** `wasShown` is called for each input line in order. A line that was typed ahead is echoed again after the prompt when it runs. */
 export function printedReader(begin: World, wasShown: () => boolean = () => true): Reader {
-  let told = lastKey(terminalOf(begin, TERMINAL).printed) ?? 0
+  let lastRead = lastKey(terminalOf(begin, TERMINAL).printed) ?? 0
   return {
     take: (world) => {
-      const entries = sortedEntries(terminalOf(world, TERMINAL).printed, told + 1)
-      told = entries.at(-1)?.[0] ?? told
+      const entries = sortedEntries(terminalOf(world, TERMINAL).printed, lastRead + 1)
+      lastRead = entries.at(-1)?.[0] ?? lastRead
       const pieces = entries.map(([, piece]) => piece).filter(({ stream }) => stream !== 'typed' || !wasShown())
       const asked = pieces.length > 0 ? askedIn(world) : undefined
       if (asked === undefined) return pieces
