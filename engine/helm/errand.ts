@@ -7,7 +7,7 @@
  */
 import type { Progress } from '../kubectl/command.ts'
 import { say } from '../kubectl/session.ts'
-import { fail, isFault, orFault } from '../std/go-template/fault.ts'
+import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import type { Millis } from '../std/time.ts'
 import { treeAt } from '../std/tree.ts'
 import { type Hook, objectsIn } from './manifests.ts'

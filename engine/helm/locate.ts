@@ -6,7 +6,7 @@
  */
 import { absolutePath, joinPath } from '../kubectl/paths.ts'
 import { say } from '../kubectl/session.ts'
-import { fail, isFault, orFault } from '../std/go-template/fault.ts'
+import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isList, type Tree, treeAt } from '../std/tree.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'

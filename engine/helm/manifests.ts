@@ -3,7 +3,7 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/release/v1/util
  */
-import { fail } from '../std/go-template/fault.ts'
+import { fail } from '../lang/go-template/fault.ts'
 import { isMap, type TreeMap, treeAt } from '../std/tree.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Files } from './chart/chart.ts'

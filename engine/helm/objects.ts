@@ -8,7 +8,7 @@
 import { pathOf, type Resource, resourceForKind } from '../kubectl/discovery.ts'
 import { isNotFound, isRefusal, messageOf, type Refusal } from '../kubectl/refusal.ts'
 import { ask } from '../kubectl/session.ts'
-import { fail } from '../std/go-template/fault.ts'
+import { fail } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isMap, type TreeMap, treeAt, withTreeAt } from '../std/tree.ts'
 import { faultOf, find, type Work } from './work.ts'

@@ -4,8 +4,8 @@
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/save.go, pkg/chart/loader/archive
  */
 import type { FileContent } from '../kubectl/client.ts'
+import { fail } from '../lang/go-template/fault.ts'
 import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
-import { fail } from '../std/go-template/fault.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
 import type { Tree } from '../std/tree.ts'
 import { ARCHIVE_END, bytesIn, fileMember, lettersFor, membersOf } from '../std/ustar.ts'

@@ -4,7 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/cmd (status.go, list.go, history.go), pkg/cli/output
  */
 import { say } from '../kubectl/session.ts'
-import { fail } from '../std/go-template/fault.ts'
+import { fail } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import { parseUnix } from '../std/time.ts'

@@ -6,9 +6,9 @@
  */
 import { isRefusal, messageOf } from '../kubectl/refusal.ts'
 import { ask } from '../kubectl/session.ts'
+import { fail } from '../lang/go-template/fault.ts'
+import { toTree, type ValueMap } from '../lang/go-template/values.ts'
 import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../std/base64.ts'
-import { fail } from '../std/go-template/fault.ts'
-import { toTree, type ValueMap } from '../std/go-template/values.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
 import { plainTree, type TreeMap } from '../std/tree.ts'
 import type { Chart, Files, Metadata } from './chart/chart.ts'

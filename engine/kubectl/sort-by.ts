@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/get/sorter.go
  */
 
+import { findResults, isProblem, parseJsonPath, relaxedJsonPath } from '../lang/jsonpath/jsonpath.ts'
 import { goType } from '../std/go-value.ts'
-import { findResults, isProblem, parseJsonPath, relaxedJsonPath } from '../std/jsonpath.ts'
 import { compareQuantities, parseQuantity } from '../std/quantity.ts'
 import { isList, isMap, type Tree } from '../std/tree.ts'
 import { klog } from './discovery.ts'

@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/{validation,cel_validation}.go
  */
-import { capped } from '../../std/cel/cost.ts'
+import { capped } from '../../lang/cel/cost.ts'
 import type { Problem } from '../problem.ts'
 import { forbidden } from '../validate/problems.ts'
 import { itemSchema, othersSchema, type Schema } from './inside.ts'

@@ -4,8 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/tableconvertor
  */
+
+import { findResults, isProblem, type JsonPath, parseJsonPath, printOne } from '../../lang/jsonpath/jsonpath.ts'
 import { humanDuration } from '../../std/human-duration.ts'
-import { findResults, isProblem, type JsonPath, parseJsonPath, printOne } from '../../std/jsonpath.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
 import type { Tree } from '../../std/tree.ts'
 import type { AnyStrategy, Cell, Column } from '../kind.ts'

@@ -4,8 +4,9 @@
  *
  * Upstream: k8s.io/kube-openapi/pkg/validation/validate, apiextensions-apiserver/pkg/apiserver/validation/{validation,ratcheting}.go
  */
+
+import { compileRe2 } from '../../lang/regexp/re2.ts'
 import { isGoInteger } from '../../std/go-value.ts'
-import { compileRe2 } from '../../std/re2.ts'
 import { equalJson } from '../equal.ts'
 import type { Problem } from '../problem.ts'
 import { invalid, notSupported, printed, required, tooLong, tooMany } from '../validate/problems.ts'

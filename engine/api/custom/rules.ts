@@ -5,9 +5,9 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel
  * Left out: how much they cost when they are asked, of which a server has enough after a second.
  */
-import { isUnreadable, type Program } from '../../std/cel/cel.ts'
-import { BOOL, optionalOf, STRING, type Type, typeText } from '../../std/cel/types.ts'
-import { failed, isFailed, optionalValue, type Value } from '../../std/cel/values.ts'
+import { isUnreadable, type Program } from '../../lang/cel/cel.ts'
+import { BOOL, optionalOf, STRING, type Type, typeText } from '../../lang/cel/types.ts'
+import { failed, isFailed, optionalValue, type Value } from '../../lang/cel/values.ts'
 import { remembered } from '../../std/remembered.ts'
 import { equalJson } from '../equal.ts'
 import { type Compiled, compile } from '../expressions/language.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,types,limits}.go
  */
-import { ITEMS, KEYS, type Place } from '../../std/cel/cost.ts'
+import { ITEMS, KEYS, type Place } from '../../lang/cel/cost.ts'
 import { remembered } from '../../std/remembered.ts'
 import { fieldsIn } from '../expressions/schema-type.ts'
 import { itemSchema, othersSchema, type Schema } from './inside.ts'

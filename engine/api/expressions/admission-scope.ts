@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/cel/compile.go
  */
-import { DYN, listOf, mapOf, objectType, STRING, type Type, typeOf } from '../../std/cel/types.ts'
+import { DYN, listOf, mapOf, objectType, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
 
 /** Fields by their types: `map(string, string)`. */
 const fields = (name: string, texts: Readonly<Record<string, string | Type>>): Type =>

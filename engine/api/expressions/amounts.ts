@@ -3,8 +3,8 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{quantity,semverlib}.go
  */
-import type { Table } from '../../std/cel/functions.ts'
-import { failed, type Special, type Value } from '../../std/cel/values.ts'
+import type { Table } from '../../lang/cel/functions.ts'
+import { failed, type Special, type Value } from '../../lang/cel/values.ts'
 import { type Quantity, readQuantity } from '../../std/quantity.ts'
 
 // ---- quantities ----

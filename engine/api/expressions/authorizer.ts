@@ -4,8 +4,8 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/authz.go
  */
-import type { Table } from '../../std/cel/functions.ts'
-import type { Special, Value } from '../../std/cel/values.ts'
+import type { Table } from '../../lang/cel/functions.ts'
+import type { Special, Value } from '../../lang/cel/values.ts'
 
 /** What is asked so far. */
 export interface Asked {

@@ -3,9 +3,9 @@
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel/compile.go
  */
-import { isUnreadable, type Program } from '../../std/cel/cel.ts'
-import { BOOL, DYN, mapOf, objectType, STRING, type Type, typeOf, typeText } from '../../std/cel/types.ts'
-import { failed, type Value } from '../../std/cel/values.ts'
+import { isUnreadable, type Program } from '../../lang/cel/cel.ts'
+import { BOOL, DYN, mapOf, objectType, STRING, type Type, typeOf, typeText } from '../../lang/cel/types.ts'
+import { failed, type Value } from '../../lang/cel/values.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import { type Compiled, compile } from './language.ts'
 

@@ -3,8 +3,8 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/environment/base.go
  */
-import { compile as compileIn, LANGUAGE, type Program, type Scope, type Unreadable } from '../../std/cel/cel.ts'
-import { functionsOf } from '../../std/cel/functions.ts'
+import { compile as compileIn, LANGUAGE, type Program, type Scope, type Unreadable } from '../../lang/cel/cel.ts'
+import { functionsOf } from '../../lang/cel/functions.ts'
 import { AMOUNTS } from './amounts.ts'
 import { AUTHORIZER_TABLE } from './authorizer.ts'
 import { MORE_LISTS } from './more-lists.ts'

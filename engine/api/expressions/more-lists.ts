@@ -3,9 +3,9 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{lists,regex,format}.go
  */
-import type { Table } from '../../std/cel/functions.ts'
-import { withPattern } from '../../std/cel/patterns.ts'
-import { failed, optionalValue, type Special, same, type Value } from '../../std/cel/values.ts'
+import type { Table } from '../../lang/cel/functions.ts'
+import { withPattern } from '../../lang/cel/patterns.ts'
+import { failed, optionalValue, type Special, same, type Value } from '../../lang/cel/values.ts'
 import { hasFormat } from '../custom/formats.ts'
 import type { Format } from '../validate/check.ts'
 import { asPrefix, dns1035Label, dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../validate/formats.ts'

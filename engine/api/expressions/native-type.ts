@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/openapi
  */
-import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../std/cel/types.ts'
+import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
 import { schemaOf } from '../custom/read.ts'
 import type { FieldType, Scalar, ServedKind, TypeName } from '../schema.ts'
 import { typeOf as objectOf } from '../schema-table.ts'

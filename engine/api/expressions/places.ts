@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{ip,cidr,urls}.go
  */
 import ipaddr from 'ipaddr.js'
-import type { Table } from '../../std/cel/functions.ts'
-import { failed, type Special, type Value } from '../../std/cel/values.ts'
+import type { Table } from '../../lang/cel/functions.ts'
+import { failed, type Special, type Value } from '../../lang/cel/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { familyOf, hasLeadingZeros, isMapped } from '../validate/families.ts'
 

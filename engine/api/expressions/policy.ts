@@ -4,8 +4,8 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/{cel,policy}, pkg/apis/admissionregistration/validation
  */
-import { isUnreadable, type Program } from '../../std/cel/cel.ts'
-import { BOOL, DYN, listOf, objectType, type Type, typeOf, typeText } from '../../std/cel/types.ts'
+import { isUnreadable, type Program } from '../../lang/cel/cel.ts'
+import { BOOL, DYN, listOf, objectType, type Type, typeOf, typeText } from '../../lang/cel/types.ts'
 import type { Problem } from '../problem.ts'
 import type {
   MatchCondition,

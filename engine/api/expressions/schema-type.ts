@@ -4,10 +4,11 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,common/values,escaping}.go
  */
+
+import { valueFrom } from '../../lang/cel/standard.ts'
+import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
+import { bytesOf, isFailed, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import { utf8Bytes } from '../../std/base64.ts'
-import { valueFrom } from '../../std/cel/standard.ts'
-import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../std/cel/types.ts'
-import { bytesOf, isFailed, type Value, valueOfJson } from '../../std/cel/values.ts'
 import { remembered } from '../../std/remembered.ts'
 import { isJsonMap, isResource, itemSchema, keepsUnknown, othersSchema, type Schema } from '../custom/inside.ts'
 

@@ -1,8 +1,8 @@
 /** Explains why a condition has the wrong value: finds the subexpression that decides it, and describes that. */
 import type { KubeObject } from '../../api/object.ts'
-import type { Call, Node, Walk } from '../../std/cel/parse.ts'
-import { type Asking, answer } from '../../std/cel/run.ts'
-import { isFailed, isList, isMap, jsonOfValue, type Value } from '../../std/cel/values.ts'
+import type { Call, Node, Walk } from '../../lang/cel/parse.ts'
+import { type Asking, answer } from '../../lang/cel/run.ts'
+import { isFailed, isList, isMap, jsonOfValue, type Value } from '../../lang/cel/values.ts'
 import type { Verdict } from '../manifests/readiness.ts'
 import { explainTraffic } from './explain-traffic.ts'
 import { type Library, newContext, objectOf, workloadsFor } from './library.ts'

@@ -7,8 +7,8 @@ import { matchesLabels } from '../../api/selector.ts'
 import { isMistake, parseSelector } from '../../api/selector-text.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { type Functions, functionsOf, type Table } from '../../std/cel/functions.ts'
-import { failed, isList, isMap, jsonOfValue, type Value, valueOfJson } from '../../std/cel/values.ts'
+import { type Functions, functionsOf, type Table } from '../../lang/cel/functions.ts'
+import { failed, isList, isMap, jsonOfValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import {
   allReady,
   allWorkloads,

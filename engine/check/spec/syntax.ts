@@ -1,6 +1,6 @@
 /** Helpers for the syntax trees of CEL expressions. */
-import type { Node } from '../../std/cel/parse.ts'
-import { jsonOfValue } from '../../std/cel/values.ts'
+import type { Node } from '../../lang/cel/parse.ts'
+import { jsonOfValue } from '../../lang/cel/values.ts'
 
 export function childrenOf(node: Node): readonly Node[] {
   switch (node.is) {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { isFault, orFault } from '../../std/go-template/fault.ts'
+import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import { manifestText } from '../manifests.ts'
 import { chartFiles, packed } from '../package.ts'
 import { capabilitiesWith, rendered } from '../render-release.ts'

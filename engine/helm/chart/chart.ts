@@ -4,8 +4,8 @@
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/loader
  */
 
-import { fail } from '../../std/go-template/fault.ts'
-import { isMap, typed, type Value, type ValueMap } from '../../std/go-template/values.ts'
+import { fail } from '../../lang/go-template/fault.ts'
+import { isMap, typed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goFloat } from '../../std/go-value.ts'
 import { isList, isMap as isTreeMap, type Tree, type TreeMap } from '../../std/tree.ts'

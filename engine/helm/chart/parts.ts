@@ -3,8 +3,8 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/dependencies.go, pkg/chart/common/util/coalesce.go
  */
-import type { Value, ValueMap } from '../../std/go-template/values.ts'
-import { isMap } from '../../std/go-template/values.ts'
+import type { Value, ValueMap } from '../../lang/go-template/values.ts'
+import { isMap } from '../../lang/go-template/values.ts'
 import type { Chart, Dependency } from './chart.ts'
 import { copyOf, isTable, type Laying, layOver, layOverDefaults, merged, type Table, valueAt } from './tables.ts'
 import { readConstraint, readVersion, satisfies } from './versions.ts'

@@ -4,10 +4,9 @@
  * Upstream: helm.sh/helm/v4/pkg/engine
  * Left out: bytes of files that are no text.
  */
-import { encodeBase64, utf8Bytes } from '../../std/base64.ts'
-import type { Draw } from '../../std/draw.ts'
-import { BUILT_IN } from '../../std/go-template/built-in.ts'
-import { type Functions, functions } from '../../std/go-template/call.ts'
+
+import { BUILT_IN } from '../../lang/go-template/built-in.ts'
+import { type Functions, functions } from '../../lang/go-template/call.ts'
 import {
   addDefinitions,
   addTemplate,
@@ -15,10 +14,12 @@ import {
   executeDefinition,
   parseFor,
   type TemplateSet,
-} from '../../std/go-template/execute.ts'
-import { type Fault, fail, isFault, orFault } from '../../std/go-template/fault.ts'
-import type { Definition } from '../../std/go-template/parse.ts'
-import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../std/go-template/values.ts'
+} from '../../lang/go-template/execute.ts'
+import { type Fault, fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import type { Definition } from '../../lang/go-template/parse.ts'
+import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { encodeBase64, utf8Bytes } from '../../std/base64.ts'
+import type { Draw } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'

@@ -5,8 +5,8 @@
  * Left out: references to other documents, `format`, `unevaluatedProperties` and `unevaluatedItems`. They accept every value.
  */
 
-import { fail, isFault, recovering } from '../../std/go-template/fault.ts'
-import { isList, isMap, toTree, type Value, type ValueMap } from '../../std/go-template/values.ts'
+import { fail, isFault, recovering } from '../../lang/go-template/fault.ts'
+import { isList, isMap, toTree, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
 import { sameTree, type Tree } from '../../std/tree.ts'

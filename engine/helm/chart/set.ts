@@ -4,8 +4,8 @@
  * Upstream: helm.sh/helm/v4/pkg/strvals
  */
 
-import { fail } from '../../std/go-template/fault.ts'
-import { isList, type Value } from '../../std/go-template/values.ts'
+import { fail } from '../../lang/go-template/fault.ts'
+import { isList, type Value } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import type { Tree } from '../../std/tree.ts'
 import { fromJson } from '../functions/formats.ts'

@@ -4,7 +4,7 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/common/util/coalesce.go, pkg/chart/v2/loader
  */
-import { isInt, isList, isMap, type Value, type ValueMap } from '../../std/go-template/values.ts'
+import { isInt, isList, isMap, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 
 /** A map that grows while values are put together; nobody else holds it. */
 export type Table = Record<string, Value>

@@ -5,13 +5,14 @@
  * Left out: certificates are not signed (see certificate.ts); `bcrypt` and `htpasswd` return a random string in the format of a
  * bcrypt hash, which no password matches; `derivePassword`, `encryptAES` and `decryptAES` fail as not modelled.
  */
+
+import { type Functions, functions } from '../../lang/go-template/call.ts'
+import { checkLength, fail } from '../../lang/go-template/fault.ts'
+import { isMap, TYPE, type Value } from '../../lang/go-template/values.ts'
 import { encodeBase64, textOfUtf8 } from '../../std/base64.ts'
 import { strictBase64 } from '../../std/bytes.ts'
 import { certificateText, pemText, readCertificate } from '../../std/certificate.ts'
 import type { Draw } from '../../std/draw.ts'
-import { type Functions, functions } from '../../std/go-template/call.ts'
-import { checkLength, fail } from '../../std/go-template/fault.ts'
-import { isMap, TYPE, type Value } from '../../std/go-template/values.ts'
 import type { Millis } from '../../std/time.ts'
 import { countOf } from './numbers.ts'
 import { textOf, textsOf } from './texts.ts'

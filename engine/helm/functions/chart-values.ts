@@ -3,9 +3,9 @@
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/common/values.go
  */
-import { type Functions, functions } from '../../std/go-template/call.ts'
-import { fail } from '../../std/go-template/fault.ts'
-import { isMap, METHODS, TYPE, toTree, type ValueMap } from '../../std/go-template/values.ts'
+import { type Functions, functions } from '../../lang/go-template/call.ts'
+import { fail } from '../../lang/go-template/fault.ts'
+import { isMap, METHODS, TYPE, toTree, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { valueAt } from '../chart/tables.ts'

@@ -3,8 +3,8 @@
  *
  * Upstream: github.com/Masterminds/sprig/v3 (dict.go, list.go, defaults.go, reflect.go), dario.cat/mergo
  */
-import { functions, NIL_MAP } from '../../std/go-template/call.ts'
-import { fail } from '../../std/go-template/fault.ts'
+import { functions, NIL_MAP } from '../../lang/go-template/call.ts'
+import { fail } from '../../lang/go-template/fault.ts'
 import {
   goTypeOf,
   isInt,
@@ -17,7 +17,7 @@ import {
   typed,
   type Value,
   type ValueMap,
-} from '../../std/go-template/values.ts'
+} from '../../lang/go-template/values.ts'
 import { sortedKeysOf } from '../../std/tree.ts'
 import { asChartValues, CHART_VALUES } from './chart-values.ts'
 import { countOf } from './numbers.ts'

@@ -4,10 +4,11 @@
  * Upstream: github.com/Masterminds/sprig/v3/date.go, time/format.go. Left out: other time zones than UTC, reading of dates that are not
  * written with the numbers of `2006-01-02 15:04:05`.
  */
+
+import { type Functions, functions } from '../../lang/go-template/call.ts'
+import { fail } from '../../lang/go-template/fault.ts'
+import { isMap, isWhole, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { formatDuration, parseDuration } from '../../std/duration.ts'
-import { type Functions, functions } from '../../std/go-template/call.ts'
-import { fail } from '../../std/go-template/fault.ts'
-import { isMap, isWhole, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../../std/go-template/values.ts'
 import { MONTHS } from '../../std/months.ts'
 import { type Millis, parseUnix, unixTimestamp } from '../../std/time.ts'
 

@@ -4,10 +4,9 @@
  * Upstream: helm.sh/helm/v4/pkg/engine/funcs.go, github.com/Masterminds/sprig/v3 (url.go, semver.go, crypto.go)
  * Left out: `fromToml`.
  */
-import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
-import { sha1, sha256, sha512 } from '../../std/digests.ts'
-import { type Functions, functions } from '../../std/go-template/call.ts'
-import { fail } from '../../std/go-template/fault.ts'
+
+import { type Functions, functions } from '../../lang/go-template/call.ts'
+import { fail } from '../../lang/go-template/fault.ts'
 import {
   goTypeOf,
   isList,
@@ -18,7 +17,9 @@ import {
   toTree,
   type Value,
   type ValueMap,
-} from '../../std/go-template/values.ts'
+} from '../../lang/go-template/values.ts'
+import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
+import { sha1, sha256, sha512 } from '../../std/digests.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'

@@ -4,9 +4,9 @@
  * Upstream: github.com/Masterminds/sprig/v3/numeric.go, github.com/spf13/cast
  */
 
-import { functions } from '../../std/go-template/call.ts'
-import { checkLength, fail } from '../../std/go-template/fault.ts'
-import { int, isInt, isWhole, printed, type Value } from '../../std/go-template/values.ts'
+import { functions } from '../../lang/go-template/call.ts'
+import { checkLength, fail } from '../../lang/go-template/fault.ts'
+import { int, isInt, isWhole, printed, type Value } from '../../lang/go-template/values.ts'
 
 /** cast.ToInt64: what is no number is 0. */
 export function wholeOf(value: Value): bigint {

@@ -4,9 +4,9 @@
  * Upstream: github.com/Masterminds/sprig/v3/regex.go
  */
 import { RE2JS } from 're2js'
-import { functions } from '../../std/go-template/call.ts'
-import { type Fault, fail, isFault } from '../../std/go-template/fault.ts'
-import { nilIfEmpty, type Value } from '../../std/go-template/values.ts'
+import { functions } from '../../lang/go-template/call.ts'
+import { type Fault, fail, isFault } from '../../lang/go-template/fault.ts'
+import { nilIfEmpty, type Value } from '../../lang/go-template/values.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 
 const compile = rememberedByText((source): RE2JS | Fault => {

@@ -3,11 +3,12 @@
  *
  * Upstream: github.com/Masterminds/sprig/v3/strings.go. Left out: `abbrevboth` of short texts.
  */
+
+import { functions } from '../../lang/go-template/call.ts'
+import { checkLength, fail } from '../../lang/go-template/fault.ts'
+import { isList, printed, typed, type Value } from '../../lang/go-template/values.ts'
 import { encodeBase64, textOfUtf8, utf8Bytes } from '../../std/base64.ts'
 import { strictBase64, utf8TextOf } from '../../std/bytes.ts'
-import { functions } from '../../std/go-template/call.ts'
-import { checkLength, fail } from '../../std/go-template/fault.ts'
-import { isList, printed, typed, type Value } from '../../std/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 
 export const textOf = (value: Value): string => (typeof value === 'string' ? value : printed(value))

@@ -3,8 +3,8 @@
  *
  * Upstream: github.com/BurntSushi/toml/encode.go
  */
-import { fail, isFault, orFault } from '../../std/go-template/fault.ts'
-import { isList, isMap, printed, type Value, type ValueMap } from '../../std/go-template/values.ts'
+import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
+import { isList, isMap, printed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { sortedKeysOf } from '../../std/tree.ts'
 
 const keyText = (key: string): string => (/^[\w-]+$/.test(key) ? key : JSON.stringify(key))

@@ -6,7 +6,7 @@
  */
 import { absolutePath } from '../../kubectl/paths.ts'
 import { say } from '../../kubectl/session.ts'
-import { fail, isFault, orFault } from '../../std/go-template/fault.ts'
+import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
 import { goQuote } from '../../std/go-text.ts'
 import type { TreeMap } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'

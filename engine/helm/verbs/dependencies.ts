@@ -5,8 +5,8 @@
  */
 import { joinPath } from '../../kubectl/paths.ts'
 import { say } from '../../kubectl/session.ts'
+import { fail } from '../../lang/go-template/fault.ts'
 import { sha256 } from '../../std/digests.ts'
-import { fail } from '../../std/go-template/fault.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { isList, type Tree, treeAt } from '../../std/tree.ts'

@@ -6,7 +6,7 @@
  */
 import { absolutePath, joinPath } from '../../kubectl/paths.ts'
 import { say } from '../../kubectl/session.ts'
-import { fail } from '../../std/go-template/fault.ts'
+import { fail } from '../../lang/go-template/fault.ts'
 import type { Chart } from '../chart/chart.ts'
 import { missingParts } from '../chart/parts.ts'
 import { readVersion } from '../chart/versions.ts'

@@ -49,8 +49,8 @@ import { internalForm } from '../../api/validate/internal-form.ts'
 import { duplicate, forbidden, invalid, required } from '../../api/validate/problems.ts'
 import { labelSelector } from '../../api/validate/selectors.ts'
 import { reviewVersions, webhookClient } from '../../api/validate/webhook-clients.ts'
+import { isProblem, parseJsonPath } from '../../lang/jsonpath/jsonpath.ts'
 import { byteLength } from '../../std/byte-length.ts'
-import { isProblem, parseJsonPath } from '../../std/jsonpath.ts'
 import { part } from '../../std/part.ts'
 
 /** A star says everything, so it stands alone. */

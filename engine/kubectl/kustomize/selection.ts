@@ -5,7 +5,7 @@
  */
 import { matchesLabels } from '../../api/selector.ts'
 import { isMistake, parseSelector } from '../../api/selector-text.ts'
-import { goPattern } from '../../std/go-pattern.ts'
+import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import { type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
 import { type Refusal, refuse } from '../refusal.ts'
 import { isNamespaced } from './references.ts'

@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins, api/filters
  */
-import { goPattern } from '../../std/go-pattern.ts'
+import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { grouped } from '../../std/grouped.ts'
 import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/get/customcolumn.go
  */
-import { goValue } from '../../std/go-value.ts'
+
 import {
   findResults,
   isProblem,
@@ -11,7 +11,8 @@ import {
   type JsonPathProblem,
   parseJsonPath,
   relaxedJsonPath,
-} from '../../std/jsonpath.ts'
+} from '../../lang/jsonpath/jsonpath.ts'
+import { goValue } from '../../std/go-value.ts'
 import type { TreeMap } from '../../std/tree.ts'
 import { isRefusal, type Refusal, refuse } from '../refusal.ts'
 

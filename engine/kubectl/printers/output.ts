@@ -5,9 +5,7 @@
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/print_flags.go, printers
  */
 
-import { executeTemplate, parseTemplate, type Template } from '../../std/go-template/template.ts'
-import { goQuote } from '../../std/go-text.ts'
-import { goJsonOf, goSyntax, goValue } from '../../std/go-value.ts'
+import { executeTemplate, parseTemplate, type Template } from '../../lang/go-template/template.ts'
 import {
   type FindOptions,
   isProblem,
@@ -15,7 +13,9 @@ import {
   parseJsonPath,
   printJsonPath,
   printJsonPathAsJson,
-} from '../../std/jsonpath.ts'
+} from '../../lang/jsonpath/jsonpath.ts'
+import { goQuote } from '../../std/go-text.ts'
+import { goJsonOf, goSyntax, goValue } from '../../std/go-value.ts'
 import { isList, isMap, type TreeMap, treeAt, withoutKey } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { klog, splitGroupVersion } from '../discovery.ts'

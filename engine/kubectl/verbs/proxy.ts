@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/{cmd/proxy,proxy}
  * Left out: files beside the API (--www), sockets (--unix-socket); --address changes only what is printed.
  */
-import { goPattern } from '../../std/go-pattern.ts'
+import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import type { Credentials } from '../client.ts'
 import type { Command, Ending, Invocation, Progress } from '../command.ts'
 import { klog } from '../discovery.ts'

@@ -3,9 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/wait
  */
+
+import { findResults, isProblem, type JsonPath, parseJsonPath, relaxedJsonPath } from '../../lang/jsonpath/jsonpath.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goValue } from '../../std/go-value.ts'
-import { findResults, isProblem, type JsonPath, parseJsonPath, relaxedJsonPath } from '../../std/jsonpath.ts'
 import type { Millis } from '../../std/time.ts'
 import { isList, isMap, type TreeMap, treeAt } from '../../std/tree.ts'
 import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'

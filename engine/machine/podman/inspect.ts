@@ -4,11 +4,11 @@
  * Upstream: podman 5.8, github.com/opencontainers/image-spec (config.md)
  * Left out: ports and labels of images that were fetched.
  */
-import { BUILT_IN } from '../../std/go-template/built-in.ts'
-import { functions } from '../../std/go-template/call.ts'
-import { addTemplate, execute, type TemplateSet } from '../../std/go-template/execute.ts'
-import { isFault, orFault } from '../../std/go-template/fault.ts'
-import { fromTree, toTree, type Value } from '../../std/go-template/values.ts'
+import { BUILT_IN } from '../../lang/go-template/built-in.ts'
+import { functions } from '../../lang/go-template/call.ts'
+import { addTemplate, execute, type TemplateSet } from '../../lang/go-template/execute.ts'
+import { isFault, orFault } from '../../lang/go-template/fault.ts'
+import { fromTree, toTree, type Value } from '../../lang/go-template/values.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Tree } from '../../std/tree.ts'

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel
  */
 import type { DeviceAttribute, DeviceSelector } from '../../api/types.generated.ts'
-import type { Value } from '../../std/cel/values.ts'
+import type { Value } from '../../lang/cel/values.ts'
 import { part } from '../../std/part.ts'
 import type { Refusal } from '../refusal.ts'
 import type { Item } from './device-stock.ts'

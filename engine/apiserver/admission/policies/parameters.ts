@@ -10,7 +10,7 @@ import { joinGroupVersion, resourceNameOf } from '../../../api/schema-table.ts'
 import { matchesSelector } from '../../../api/selector.ts'
 import type { ParamKind, ParamRef } from '../../../api/types.generated.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
-import { type Value, valueOfJson } from '../../../std/cel/values.ts'
+import { type Value, valueOfJson } from '../../../lang/cel/values.ts'
 import { kindsIn, storedName } from '../../resources.ts'
 import type { Told } from './told.ts'
 

@@ -7,7 +7,7 @@
 import type { Expression } from '../../../api/expressions/policy.ts'
 import { failure, type Reason, type Status } from '../../../api/status.ts'
 import type { Validation } from '../../../api/types.generated.ts'
-import { isFailed } from '../../../std/cel/values.ts'
+import { isFailed } from '../../../lang/cel/values.ts'
 import { type Exchange, warned } from '../../exchange.ts'
 import { forbidden } from '../../refusals.ts'
 import { answerOf, conditionsHold, type Names } from './asked.ts'

@@ -7,7 +7,7 @@ import type { Problem } from '../../../api/problem.ts'
 import type { JSONSchemaProps } from '../../../api/types.generated.ts'
 import { FINE, itemsOf } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
-import { compileRe2 } from '../../../std/re2.ts'
+import { compileRe2 } from '../../../lang/regexp/re2.ts'
 
 export const isSchema = (value: unknown): value is JSONSchemaProps =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -4,8 +4,9 @@
  * Upstream: cmd/crictl/{container,container_stats,logs}.go of kubernetes-sigs/cri-tools 1.36
  * Left out: what containers have written to disk and what they use of the processors, in `stats`.
  */
+
+import { executeTemplate, parseTemplate } from '../../../lang/go-template/template.ts'
 import { parseDuration } from '../../../std/duration.ts'
-import { executeTemplate, parseTemplate } from '../../../std/go-template/template.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { sizeText } from '../../../std/rough.ts'
 import { instantOf, type Millis, timestamp } from '../../../std/time.ts'

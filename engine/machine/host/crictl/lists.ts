@@ -3,7 +3,7 @@
  *
  * Upstream: cmd/crictl/{container,sandbox}.go of kubernetes-sigs/cri-tools 1.36
  */
-import { goPattern } from '../../../std/go-pattern.ts'
+import { goPattern } from '../../../lang/regexp/go-pattern.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { ageText } from '../../../std/rough.ts'
 import type { Millis } from '../../../std/time.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: text/template/parse/parse.go
  */
-import { goQuote } from '../go-text.ts'
+import { goQuote } from '../../std/go-text.ts'
 import { cut, type Piece, parseFault, type Source, type Word } from './words.ts'
 
 interface Placed {

@@ -4,7 +4,7 @@
  * Upstream: github.com/google/cel-go/parser/gen/CEL.g4
  * Left out: names between backticks.
  */
-import { utf8Bytes } from '../base64.ts'
+import { utf8Bytes } from '../../std/base64.ts'
 
 /** Something wrong, and where: an offset into the text. */
 export interface Mistake {

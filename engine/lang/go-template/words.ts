@@ -4,7 +4,7 @@
  *
  * Upstream: text/template/parse/lex.go. Left out: custom delimiters, complex numbers.
  */
-import { goQuote } from '../go-text.ts'
+import { goQuote } from '../../std/go-text.ts'
 import { fail } from './fault.ts'
 
 export interface Word {

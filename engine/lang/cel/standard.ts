@@ -3,11 +3,11 @@
  *
  * Upstream: github.com/google/cel-go/common/stdlib, common/types
  */
-import { textOfUtf8, utf8Bytes } from '../base64.ts'
-import { parseDuration } from '../duration.ts'
-import { goFloat } from '../go-value.ts'
-import { parseUnix, unixTimestamp } from '../time.ts'
-import { loadTimeZone } from '../time-zone.ts'
+import { textOfUtf8, utf8Bytes } from '../../std/base64.ts'
+import { parseDuration } from '../../std/duration.ts'
+import { goFloat } from '../../std/go-value.ts'
+import { parseUnix, unixTimestamp } from '../../std/time.ts'
+import { loadTimeZone } from '../../std/time-zone.ts'
 import type { Table } from './functions.ts'
 import { typeNamed } from './run.ts'
 import {

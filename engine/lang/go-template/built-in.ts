@@ -3,7 +3,7 @@
  *
  * Upstream: text/template/funcs.go. Left out: `call`.
  */
-import { byteLength } from '../byte-length.ts'
+import { byteLength } from '../../std/byte-length.ts'
 import { type Functions, functions } from './call.ts'
 import { fail } from './fault.ts'
 import {

@@ -4,7 +4,7 @@
  * Upstream: regexp/syntax
  * Left out: what Go's regular expressions have and JavaScript's have not.
  */
-import { rememberedByText } from './remembered.ts'
+import { rememberedByText } from '../../std/remembered.ts'
 
 export interface PatternProblem {
   readonly problem: string

@@ -3,8 +3,8 @@
  *
  * Upstream: github.com/google/cel-go/ext/{strings,formatting}.go
  */
-import { goQuote } from '../go-text.ts'
-import { goFloat } from '../go-value.ts'
+import { goQuote } from '../../std/go-text.ts'
+import { goFloat } from '../../std/go-value.ts'
 import type { Table } from './functions.ts'
 import { withPattern } from './patterns.ts'
 import { STANDARD } from './standard.ts'

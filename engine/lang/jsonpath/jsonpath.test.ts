@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import type { Tree } from '../../std/tree.ts'
 import { isProblem, parseJsonPath, printJsonPath } from './jsonpath.ts'
-import type { Tree } from './tree.ts'
 
 const DATA: Tree = {
   items: [

@@ -4,8 +4,8 @@
  *
  * Upstream: staging/src/k8s.io/client-go/util/jsonpath (parser.go, jsonpath.go).
  */
-import { goJsonOf, goType, goValue, isGoInteger } from './go-value.ts'
-import { isList, isMap, sortedKeysOf, type Tree } from './tree.ts'
+import { goJsonOf, goType, goValue, isGoInteger } from '../../std/go-value.ts'
+import { isList, isMap, sortedKeysOf, type Tree } from '../../std/tree.ts'
 
 /** One of the three numbers of `[from:to:step]`. */
 interface Bound {

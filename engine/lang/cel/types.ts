@@ -4,7 +4,7 @@
  *
  * Upstream: github.com/google/cel-go/common/types/types.go, checker/{types,format}.go
  */
-import { rememberedByText } from '../remembered.ts'
+import { rememberedByText } from '../../std/remembered.ts'
 
 export interface Type {
   readonly name: string

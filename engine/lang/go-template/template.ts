@@ -4,9 +4,9 @@
  *
  * Upstream: k8s.io/cli-runtime/pkg/printers/template.go
  */
-import { textOfUtf8 } from '../base64.ts'
-import { strictBase64 } from '../bytes.ts'
-import type { Tree } from '../tree.ts'
+import { textOfUtf8 } from '../../std/base64.ts'
+import { strictBase64 } from '../../std/bytes.ts'
+import type { Tree } from '../../std/tree.ts'
 import { BUILT_IN } from './built-in.ts'
 import { functions } from './call.ts'
 import { addTemplate, execute, type Printed, type TemplateSet } from './execute.ts'

@@ -4,8 +4,8 @@
  *
  * Upstream: github.com/google/cel-go/common/types
  */
-import { utf8Bytes } from '../base64.ts'
-import { isGoInteger } from '../go-value.ts'
+import { utf8Bytes } from '../../std/base64.ts'
+import { isGoInteger } from '../../std/go-value.ts'
 
 /** Whatever has a type of its own: what is in it is known to its functions. */
 export interface Special {

@@ -4,10 +4,10 @@
  *
  * Upstream: reflect and fmt, as text/template uses them. Left out: unsigned integers, and bytes.
  */
-import { utf8Bytes } from '../base64.ts'
-import { goQuote } from '../go-text.ts'
-import { goFloat } from '../go-value.ts'
-import { sortedKeysOf, type Tree } from '../tree.ts'
+import { utf8Bytes } from '../../std/base64.ts'
+import { goQuote } from '../../std/go-text.ts'
+import { goFloat } from '../../std/go-value.ts'
+import { sortedKeysOf, type Tree } from '../../std/tree.ts'
 import type { GoFunction } from './call.ts'
 
 /** What functions count with: an object, so that it is told from a float64. */

@@ -3,9 +3,9 @@
  *
  * Upstream: text/template/exec.go. Left out: methods of values that have no name for them here, channels.
  */
-import { byteLength } from '../byte-length.ts'
-import { goQuote } from '../go-text.ts'
-import { sortedKeysOf } from '../tree.ts'
+import { byteLength } from '../../std/byte-length.ts'
+import { goQuote } from '../../std/go-text.ts'
+import { sortedKeysOf } from '../../std/tree.ts'
 import { type Functions, fits, type GoFunction, given, type Kind, mayBeNil, passed, TYPE_OF } from './call.ts'
 import { checkLength, fail, isFault, recovering } from './fault.ts'
 import { numberLiteral } from './number-literal.ts'

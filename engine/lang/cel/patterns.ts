@@ -1,5 +1,5 @@
 /** Regular expressions in CEL, which have RE2 syntax. */
-import { compileRe2, type Re2 } from '../re2.ts'
+import { compileRe2, type Re2 } from '../regexp/re2.ts'
 import { failed, type Value } from './values.ts'
 
 /** Calls `use` with the compiled pattern. An invalid pattern is an evaluation error. */
