@@ -19,8 +19,8 @@ import '../parts/index.ts'
 const broken = vi.hoisted(() => ({ forgets: false }))
 
 /** Pods are not counted before they have a node: what the controller has just made is forgotten, and made again. */
-vi.mock('../kinds/apps/replicaset/controller.ts', async (original) => {
-  const whole = await original<typeof import('../kinds/apps/replicaset/controller.ts')>()
+vi.mock('../controllers/replicaset/controller.ts', async (original) => {
+  const whole = await original<typeof import('../controllers/replicaset/controller.ts')>()
   const real = whole.replicaSetController
   const isKnown = (object: KubeObject) =>
     object.kind !== 'Pod' || (object as unknown as Pod).spec.nodeName !== undefined

@@ -1,8 +1,8 @@
 /** What somebody on the street is shown: a request from outside to the first Gateway, or to the Ingress controller, as a browser would send it. */
 import { fetchFrom } from '../cluster/outside.ts'
 import { storeOf, type World } from '../cluster/world.ts'
+import { GATEWAYS, type Gateway } from '../controllers/gateway/objects.ts'
 import { listObjects } from '../etcd/store.ts'
-import { GATEWAYS, type Gateway } from '../ingress/gateway/objects.ts'
 import { type Url, urlOf } from '../machine/images/http-clients.ts'
 import { isFetchFailure } from '../machine/images/program.ts'
 import { readCertificate, vouchesFor } from '../std/certificate.ts'

@@ -5,7 +5,7 @@
  * Upstream: pkg/proxy/healthcheck
  */
 import type { EndpointSlice, Service } from '../api/types.generated.ts'
-import type { Balancer } from '../cloud/cloud.ts'
+import type { Balancer } from '../controllers/cloud/cloud.ts'
 import { getObject, objectsByIndex } from '../etcd/store.ts'
 import type { Packet } from '../machine/network/packet.ts'
 import { hasSorted, sortedValues } from '../std/sorted.ts'

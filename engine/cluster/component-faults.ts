@@ -4,7 +4,7 @@
  * Upstream: nothing; these are the troubles that its programs are written to survive
  */
 import { behindSince, restarted } from '../client/informed.ts'
-import { calmed } from '../cloud/cloud.ts'
+import { calmed } from '../controllers/cloud/cloud.ts'
 import { emptyStore } from '../etcd/store.ts'
 import { newScheduler } from '../scheduler/scheduler.ts'
 import { part } from '../std/part.ts'

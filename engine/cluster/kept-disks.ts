@@ -2,9 +2,10 @@
  * Where disks are kept that no machine has: copies that somebody asked for, until they are mounted for the first time, and snapshots for as long as
  * they are wanted. What is on them lies where a machine would have it, so that it is found like on another machine.
  */
+
+import { type DiskWork, directoryOf } from '../controllers/csi/disks.ts'
 import { type Files, noFiles, textFile } from '../machine/runtime/file-tree.ts'
 import { deleteSorted, setSorted, visitSorted } from '../std/sorted.ts'
-import { type DiskWork, directoryOf } from '../storage/disks.ts'
 import { filesElsewhere } from './asking-servers.ts'
 import type { World } from './world.ts'
 

@@ -6,7 +6,7 @@
 import type { ApiServer } from '../apiserver/server.ts'
 import type { Informed } from '../client/informed.ts'
 import type { ControllerSettings } from '../client/rate-limit.ts'
-import type { Cloud } from '../cloud/cloud.ts'
+import type { Cloud } from '../controllers/cloud/cloud.ts'
 import type { Store } from '../etcd/store.ts'
 import type { Machine } from '../machine/machine.ts'
 import type { OwnImage } from '../machine/podman/own-image.ts'

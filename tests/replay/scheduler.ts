@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Controller } from '../../engine/client/controller.ts'
-import { nodeLifecycleController } from '../../engine/kinds/core/node/lifecycle.ts'
+import { nodeLifecycleController } from '../../engine/controllers/nodelifecycle/controller.ts'
 import type { Configuration } from '../../engine/scheduler/configuration.ts'
 import type { Replay, ReplayedItem } from './replay.ts'
 import { type RecordedCase, replayCase } from './scheduler/cases.ts'

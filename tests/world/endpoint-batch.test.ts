@@ -5,7 +5,7 @@ import { settle } from '../../engine/cluster/run.ts'
 import { storeOf } from '../../engine/cluster/world.ts'
 import { listObjects } from '../../engine/etcd/store.ts'
 import '../../engine/parts/requests.ts'
-import type { EndpointSlice } from '../../engine/kinds/discovery/endpointslice/endpointslice.ts'
+import type { EndpointSlice } from '../../engine/controllers/endpointslice/endpointslice.ts'
 import { minutes } from '../../engine/std/time.ts'
 import { create, deployment, service } from '../bench/scene.ts'
 

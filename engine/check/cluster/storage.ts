@@ -1,8 +1,8 @@
 /** Storage for the claims of an application. The simulated CSI driver stands in for every provisioner. */
 import type { PersistentVolume, StorageClass } from '../../api/types.generated.ts'
+import { STAND_IN } from '../../controllers/csi/disk-driver.ts'
+import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
 import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
-import { STAND_IN } from '../../storage/disk-driver.ts'
-import { DISK_DRIVER } from '../../storage/disks.ts'
 import { findingAt, titleOf } from '../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import { type Claim, claimsOf } from '../manifests/references.ts'

@@ -1,6 +1,6 @@
 /** The `rollout` scenario: `kubectl rollout restart` of every Deployment, StatefulSet and DaemonSet. */
 import type { World } from '../../cluster/world.ts'
-import { maxUnavailable } from '../../kinds/apps/deployment/deployment.ts'
+import { maxUnavailable } from '../../controllers/deployment/deployment.ts'
 import { isReplaced, judgeAvailability, stallProblem, type Trial } from './availability.ts'
 import { eligibleNodes, isExclusive, isReachableFrom, mountsOf } from './cluster-state.ts'
 import { intervene, isRecovered, runToCompletion, type Subject, startMonitor, type Track } from './monitor.ts'

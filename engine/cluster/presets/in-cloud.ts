@@ -1,5 +1,5 @@
 /** Clusters on rented machines. */
-import { newCloud } from '../../cloud/cloud.ts'
+import { newCloud } from '../../controllers/cloud/cloud.ts'
 import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
 import type { MachineSpecification } from '../../machine/slice.ts'
 import { drawing } from '../../std/draw.ts'

@@ -6,9 +6,8 @@
  * Left out: 421 for a connection that is used for another host than it was opened for.
  */
 import type { View } from '../../client/controller.ts'
-import { serversOf } from '../../ingress/backends.ts'
-import { answered, filtered, redirected } from '../../ingress/gateway/filters.ts'
-import { type Choice, choiceAt, listenerFor } from '../../ingress/gateway/matching.ts'
+import { answered, filtered, redirected } from '../../controllers/gateway/filters.ts'
+import { type Choice, choiceAt, listenerFor } from '../../controllers/gateway/matching.ts'
 import {
   type BackendReference,
   type Filter,
@@ -18,9 +17,10 @@ import {
   isRefusal,
   type Listener,
   type RouteRule,
-} from '../../ingress/gateway/objects.ts'
-import { certificateOf, serviceOf } from '../../ingress/gateway/references.ts'
-import { permission, shared } from '../../ingress/gateway/sharing.ts'
+} from '../../controllers/gateway/objects.ts'
+import { certificateOf, serviceOf } from '../../controllers/gateway/references.ts'
+import { permission, shared } from '../../controllers/gateway/sharing.ts'
+import { serversOf } from '../../controllers/ingress/backends.ts'
 import { parseDuration } from '../../std/duration.ts'
 import { withoutPort } from '../../std/host.ts'
 import type { Millis } from '../../std/time.ts'

@@ -4,7 +4,7 @@
  *
  * Left out: trying another Pod when one does not answer; news of the cluster reaches it at once.
  */
-import type { Server } from '../../ingress/backends.ts'
+import type { Server } from '../../controllers/ingress/backends.ts'
 import { withoutPort } from '../../std/host.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { type HttpRequest, type HttpResponse, isFetchFailure, type Program, type ProgramHost } from './program.ts'

@@ -8,8 +8,8 @@
  */
 import { keyFor } from '../../api/object.ts'
 import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../api/types.generated.ts'
+import { attachmentName, DISK_DRIVER, directoryOf, volumeNameOn } from '../../controllers/csi/disks.ts'
 import { deleteSorted, getSorted, setSorted, visitSorted } from '../../std/sorted.ts'
-import { attachmentName, DISK_DRIVER, directoryOf, volumeNameOn } from '../../storage/disks.ts'
 import { noFiles, textFile } from '../runtime/file-tree.ts'
 import type { Turn } from '../turn.ts'
 import type { MissingReference } from './environment.ts'

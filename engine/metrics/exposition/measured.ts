@@ -7,6 +7,7 @@
  * is forgotten with it, as is what a shell was busy with before it came to rest.
  */
 import type { Container, PersistentVolume, Pod } from '../../api/types.generated.ts'
+import { directoryOf } from '../../controllers/csi/disks.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { filesBelow } from '../../machine/host/files.ts'
 import { machineDisk } from '../../machine/images/tools/disks.ts'
@@ -21,7 +22,6 @@ import { periodOf } from '../../machine/served-request.ts'
 import type { Machine } from '../../machine/slice.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import { directoryOf } from '../../storage/disks.ts'
 import { SYSTEM } from '../samples.ts'
 import { useOfContainer, workOfContainer } from '../use.ts'
 

@@ -4,8 +4,8 @@
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { Job, Pod } from '../../../engine/api/types.generated.ts'
-import { targetOf } from '../../../engine/kinds/apps/daemonset/daemon-pod.ts'
-import type { EndpointSlice } from '../../../engine/kinds/discovery/endpointslice/endpointslice.ts'
+import { targetOf } from '../../../engine/controllers/daemon/daemon-pod.ts'
+import type { EndpointSlice } from '../../../engine/controllers/endpointslice/endpointslice.ts'
 import { type Draw, draw } from '../../../engine/std/draw.ts'
 import type { EventLine, Line } from './recording.ts'
 

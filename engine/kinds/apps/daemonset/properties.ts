@@ -2,10 +2,10 @@
 import type { DaemonSet, Node, Pod } from '../../../api/types.generated.ts'
 import { eventually, type Property, type Violation } from '../../../check/property.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
+import { fitness, targetOf } from '../../../controllers/daemon/daemon-pod.ts'
 import { listObjects, objectsByIndex } from '../../../etcd/store.ts'
 import { minutes } from '../../../std/time.ts'
 import { isPodActive } from '../../core/pod/pod-state.ts'
-import { fitness, targetOf } from './daemon-pod.ts'
 
 function unlikeWanted(world: World, set: DaemonSet): readonly Violation[] {
   const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid) as unknown as readonly Pod[]

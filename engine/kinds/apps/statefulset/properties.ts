@@ -2,10 +2,10 @@
 import type { Pod, StatefulSet } from '../../../api/types.generated.ts'
 import { eventually, type Property, type Violation } from '../../../check/property.ts'
 import { storeOf, type World } from '../../../cluster/world.ts'
+import { isInRange, ordinalOf } from '../../../controllers/statefulset/identity.ts'
+import { isAvailablePod } from '../../../controllers/statefulset/situation.ts'
 import { listObjects, objectsByIndex } from '../../../etcd/store.ts'
 import { minutes } from '../../../std/time.ts'
-import { isInRange, ordinalOf } from './identity.ts'
-import { isAvailablePod } from './situation.ts'
 
 /** One that does not get ready keeps those after it from being made, so only a set whose Pods are all well is held to its word. */
 function unlikeWanted(world: World, set: StatefulSet): readonly Violation[] {

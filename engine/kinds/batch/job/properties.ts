@@ -2,8 +2,8 @@
 import type { Job, Pod } from '../../../api/types.generated.ts'
 import { always, eachStep, type Property } from '../../../check/property.ts'
 import { storeOf } from '../../../cluster/world.ts'
+import { isFinishedJob, isTracked } from '../../../controllers/job/job.ts'
 import { objectsByIndex } from '../../../etcd/store.ts'
-import { isFinishedJob, isTracked } from './job.ts'
 
 export const jobProperties: readonly Property[] = [
   always('a Job that says how much there is to do never counts more than that', {

@@ -1,0 +1,96 @@
+/**
+ * Says of each API that others serve whether somebody is there to answer for it. The API server does it itself: first it looks whether the Service
+ * leads anywhere, then it asks.
+ *
+ * Upstream: staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
+ * Left out: that five are asked at once, and one answer is enough.
+ */
+import type { Key } from '../../api/object.ts'
+import type { APIService, EndpointSlice, Service } from '../../api/types.generated.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { timestamp } from '../../std/time.ts'
+import { updateStatus } from '../ask.ts'
+
+const APIS = 'apiservices.apiregistration.k8s.io'
+const SLICES = 'endpointslices.discovery.k8s.io'
+
+interface Finding {
+  readonly reason: string
+  readonly message: string
+}
+
+const PASSED: Finding = { reason: 'Passed', message: 'all checks passed' }
+
+const HTTPS_PORT = 443
+
+const leadsSomewhere = ({ endpoints, ports }: EndpointSlice, portName: string): boolean =>
+  (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) &&
+  (ports ?? []).some(({ name, port }) => (name ?? '') === portName && port !== undefined)
+
+/** What stands in the way inside the cluster. Only addresses of the cluster can be followed. */
+function missing(view: View, service: Service | undefined, api: APIService): Finding | undefined {
+  const { namespace = '', name = '', port = HTTPS_PORT } = api.spec!.service!
+  const what = `service/${name} in ${JSON.stringify(namespace)}`
+  if (!service) return { reason: 'ServiceNotFound', message: `${what} is not present` }
+  if (service.spec?.type !== 'ClusterIP') return undefined
+  const called = service.spec.ports?.find((one) => one.port === port)
+  if (!called) return { reason: 'ServicePortError', message: `${what} is not listening on port ${port}` }
+  const slices = view.by<EndpointSlice>(SLICES, 'service', `${namespace}/${name}`)
+  if (slices.length === 0) return { reason: 'EndpointsNotFound', message: `cannot find endpointslices for ${what}` }
+  const portName = called.name ?? ''
+  if (slices.some((slice) => leadsSomewhere(slice, portName))) return undefined
+  const message = `endpointslices for ${what} have no addresses with port name ${JSON.stringify(portName)}`
+  return { reason: 'MissingEndpoints', message }
+}
+
+/** Whoever serves an API can say what is in it. */
+function silence(view: View, service: Service, { spec }: APIService): Finding | undefined {
+  const path = `/apis/${spec!.group}/${spec!.version}`
+  const { code = 0 } = view.answerTo?.(path) ?? {}
+  if (code >= 200 && code < 400) return undefined
+  const url = `https://${service.spec?.clusterIP}:${spec!.service!.port ?? HTTPS_PORT}${path}`
+  const message = `failing or missing response from ${url}: bad status from ${url}: ${code}`
+  return { reason: 'FailedDiscoveryCheck', message }
+}
+
+function reconcile(view: View, name: Key): readonly Command[] {
+  const api = view.get<APIService>(APIS, name)
+  if (!api?.spec?.service) return []
+  const { namespace, name: serviceName } = api.spec.service
+  const service = view.get<Service>('services', `${namespace}/${serviceName}`)
+  const silent = missing(view, service, api) ?? silence(view, service!, api)
+  const { reason, message } = silent ?? PASSED
+  const again: readonly Command[] = reason === 'FailedDiscoveryCheck' ? [{ do: 'retry' }] : []
+  const told = api.status?.conditions?.find(({ type }) => type === 'Available')
+  const status = silent ? 'False' : 'True'
+  if (told?.status === status && told.reason === reason && told.message === message) return again
+  const lastTransitionTime = told?.status === status ? told.lastTransitionTime : timestamp(view.now)
+  const condition = { type: 'Available', status, lastTransitionTime, reason, message }
+  return [updateStatus(APIS, { ...api, status: { conditions: [condition] } } as APIService), ...again]
+}
+
+const behind =
+  (serviceOf: (change: Change) => string | undefined) =>
+  (change: Change, view: View): readonly Key[] =>
+    view
+      .list<APIService>(APIS)
+      .filter(({ spec }) => spec?.service && `${spec.service.namespace}/${spec.service.name}` === serviceOf(change))
+      .map(({ metadata }) => metadata.name)
+
+function serviceOfSlice({ before, after }: Change): string {
+  const { namespace, labels } = (after ?? before)!.metadata
+  return `${namespace}/${labels?.['kubernetes.io/service-name']}`
+}
+
+export const availabilityController: Controller = {
+  name: 'availability-controller',
+  ofServer: true,
+  asksBeyond: true,
+  workers: 5,
+  watches: {
+    [APIS]: ({ key, after }) => ((after as APIService | undefined)?.spec?.service ? [key] : []),
+    services: behind(({ key }) => key),
+    [SLICES]: behind(serviceOfSlice),
+  },
+  reconcile,
+}

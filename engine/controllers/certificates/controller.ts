@@ -1,0 +1,124 @@
+/**
+ * Signs requests for certificates that were approved, if the signer of that name would: each vouches for one kind of user. What kubelets ask for
+ * by themselves is approved here, too.
+ *
+ * Upstream: pkg/controller/certificates/{signer,approver}, pkg/apis/certificates/helpers.go
+ * Left out: nothing is encrypted here; forgetting old requests.
+ */
+import type { Key } from '../../api/object.ts'
+import type { CertificateSigningRequest } from '../../api/types.generated.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { type RequestedCertificate, readRequest } from '../../kinds/certificates/request.ts'
+import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
+import { base64OfText, utf8Bytes } from '../../std/base64.ts'
+import { certificateText } from '../../std/certificate.ts'
+import { type Millis, timestamp } from '../../std/time.ts'
+import { asking, updateStatus } from '../ask.ts'
+import { approved } from './approval.ts'
+
+const REQUESTS = 'certificatesigningrequests.certificates.k8s.io'
+
+/** Why a request is not one for this signer; undefined if it is. */
+type Refuse = (requested: RequestedCertificate, usages: readonly string[]) => string | undefined
+
+const ALWAYS_ALLOWED = ['digital signature', 'key encipherment']
+
+const forClient: Refuse = (_requested, usages) => {
+  const wrong = usages.find((usage) => usage !== 'client auth' && !ALWAYS_ALLOWED.includes(usage))
+  if (wrong !== undefined) return `invalid usage for client certificate: ${wrong}`
+  return usages.includes('client auth') ? undefined : 'missing required usage for client certificate: client auth'
+}
+
+function isForNode({ subject }: RequestedCertificate): string | undefined {
+  if (subject.organization?.join() !== 'system:nodes') return 'subject organization is not system:nodes'
+  const isNamed = subject.commonName?.[0]?.startsWith('system:node:')
+  return isNamed ? undefined : 'subject common name does not begin with system:node:'
+}
+
+function usagesProblem(usages: readonly string[], own: string): string | undefined {
+  const isRight = usages.includes(own) && usages.includes('digital signature')
+  return isRight && usages.every((usage) => usage === own || ALWAYS_ALLOWED.includes(usage))
+    ? undefined
+    : `usages did not match [digital signature ${own}]`
+}
+
+const forNodeAsClient: Refuse = (requested, usages) => {
+  const { dnsNames, emails, addresses, uris } = requested
+  const organization = isForNode(requested)
+  if (organization) return organization
+  if (dnsNames.length > 0) return 'DNS subjectAltNames are not allowed'
+  if (emails.length > 0) return 'Email subjectAltNames are not allowed'
+  if (addresses.length > 0) return 'IP subjectAltNames are not allowed'
+  return uris.length > 0 ? 'URI subjectAltNames are not allowed' : usagesProblem(usages, 'client auth')
+}
+
+const forNodeAsServer: Refuse = (requested, usages) => {
+  const { dnsNames, emails, addresses, uris } = requested
+  const organization = isForNode(requested)
+  if (organization) return organization
+  if (dnsNames.length + addresses.length === 0) return 'DNS or IP subjectAltName is required'
+  if (emails.length > 0) return 'Email subjectAltNames are not allowed'
+  return uris.length > 0 ? 'URI subjectAltNames are not allowed' : usagesProblem(usages, 'server auth')
+}
+
+const KUBELET_CLIENT = 'kubernetes.io/kube-apiserver-client-kubelet'
+
+const SIGNERS: Readonly<Record<string, Refuse>> = {
+  'kubernetes.io/kube-apiserver-client': forClient,
+  [KUBELET_CLIENT]: forNodeAsClient,
+  'kubernetes.io/kubelet-serving': forNodeAsServer,
+  'kubernetes.io/legacy-unknown': () => undefined,
+}
+
+function isWaiting({ status }: CertificateSigningRequest): boolean {
+  const said = (status?.conditions ?? []).map(({ type }) => type)
+  return said.includes('Approved') && !said.includes('Denied') && !said.includes('Failed') && !status?.certificate
+}
+
+const YEAR = 365
+const SECONDS_A_DAY = 86_400
+
+/** Who asks for nobody in particular gets what stands for any. */
+function certificateFor({ subject, dnsNames }: RequestedCertificate, days: number, now: Millis): string {
+  const [commonName, organization] = [subject.commonName?.[0], subject.organization?.[0]]
+  if (commonName === undefined) return CERTIFICATE
+  const key = utf8Bytes(`key of ${commonName}`)
+  const wish = { commonName, issuer: 'kubernetes', names: dnsNames, from: now, days, key }
+  return certificateText(organization === undefined ? wish : { ...wish, organization })
+}
+
+/** The request after it was signed, or refused. */
+function signed(request: CertificateSigningRequest, refuses: Refuse, now: Millis): CertificateSigningRequest {
+  const requested = readRequest(request.spec.request)
+  const { usages = [], expirationSeconds = YEAR * SECONDS_A_DAY } = request.spec
+  const message = refuses(requested, usages)
+  const when = { lastUpdateTime: timestamp(now), lastTransitionTime: timestamp(now) }
+  const failed = { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message, ...when }
+  const change = message
+    ? { conditions: [...request.status!.conditions!, failed] }
+    : { certificate: base64OfText(certificateFor(requested, expirationSeconds / SECONDS_A_DAY, now)) }
+  return { ...request, status: { ...request.status, ...change } } as CertificateSigningRequest
+}
+
+/** A kubelet asks for what it needs to speak to the API server, and nobody has said anything yet. */
+function asksAsKubelet({ spec, status }: CertificateSigningRequest, requested: RequestedCertificate): boolean {
+  const isNew = !status?.certificate && !status?.conditions?.length
+  return isNew && spec.signerName === KUBELET_CLIENT && !forNodeAsClient(requested, spec.usages ?? [])
+}
+
+function reconcile(view: View, name: Key): readonly Command[] {
+  const request = view.get<CertificateSigningRequest>(REQUESTS, name)
+  const refuses = SIGNERS[request?.spec.signerName ?? '']
+  if (!request || !refuses) return []
+  if (isWaiting(request)) return [updateStatus(REQUESTS, signed(request, refuses, view.now))]
+  const requested = readRequest(request.spec.request)
+  const granted = asksAsKubelet(request, requested) && approved(view, request, requested.subject.commonName?.[0])
+  return granted ? [asking({ verb: 'update', resource: REQUESTS, subresource: 'approval', name, body: granted })] : []
+}
+
+export const certificateController: Controller = {
+  name: 'certificate-controller',
+  workers: 5,
+  watches: { [REQUESTS]: ({ key }: Change) => [key] },
+  reconcile,
+}

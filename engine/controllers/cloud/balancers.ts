@@ -1,0 +1,214 @@
+/**
+ * Gives every Service of type LoadBalancer what its name promises: an address outside of the cluster, behind which all nodes are. Before it asks
+ * for one it puts a finalizer on the Service, so that nobody forgets to give the balancer back.
+ *
+ * Upstream: staging/src/k8s.io/cloud-provider/controllers/service
+ * Left out: that one Service waits while the balancer of another is set up.
+ */
+import { isDeleting, type Key, keyOf } from '../../api/object.ts'
+import type { Node, Service } from '../../api/types.generated.ts'
+import type { Change, Command, View } from '../../client/controller.ts'
+import { minutes, seconds } from '../../std/time.ts'
+import { note, patchStatus, record } from '../ask.ts'
+import { withoutFinalizer } from '../steps.ts'
+import { askCloud, giveBack, whileAtWork, wish } from './asking.ts'
+import type { Balancer } from './cloud.ts'
+import type { Job } from './job.ts'
+
+const BALANCERS = 'balancers'
+const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup'
+
+/** Somebody else looks after Services of a class. */
+const wantsBalancer = ({ spec }: Service): boolean =>
+  spec?.type === 'LoadBalancer' && spec.loadBalancerClass === undefined
+
+const isHeld = ({ metadata }: Service): boolean => metadata.finalizers?.includes(FINALIZER) === true
+
+const needsCleanup = (service: Service): boolean =>
+  isHeld(service) && (isDeleting(service) || service.spec?.type !== 'LoadBalancer')
+
+/** `a` and the Service's uid, as far as it fits into 32 letters. */
+const balancerFor = ({ metadata }: Service): string => `a${metadata.uid.replaceAll('-', '')}`.slice(0, 32)
+
+// ---- which nodes ----
+
+const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers'
+const LEAVING = 'ToBeDeletedByClusterAutoscaler'
+
+const isIncluded = ({ metadata: { labels } }: Node): boolean =>
+  labels?.[EXCLUDED] === undefined || /^(0|f|false)$/i.test(labels[EXCLUDED])
+
+/** Also those that are not ready: whether anybody answers there is for the balancer to find out. */
+const hostsIn = (view: View): readonly Node[] =>
+  view
+    .list<Node>('nodes')
+    .filter((node) => isIncluded(node) && !isDeleting(node) && !node.spec?.taints?.some(({ key }) => key === LEAVING))
+
+// ---- what is remembered of a Service ----
+
+interface Memory {
+  /** What the balancer was last asked to be, and the hosts behind it. */
+  readonly wish: string
+  readonly hosts: string
+  readonly state: 'being set up' | 'being updated' | 'settled'
+  readonly failures: number
+}
+
+/** Everything by which a balancer goes; another text means another balancer. */
+function wishOf({ metadata, spec = {} }: Service): string {
+  const { ports, sessionAffinity, sessionAffinityConfig, loadBalancerIP, loadBalancerSourceRanges, externalIPs } = spec
+  const { externalTrafficPolicy, healthCheckNodePort, ipFamilies } = spec
+  const outside = [loadBalancerIP, loadBalancerSourceRanges, externalIPs, externalTrafficPolicy, healthCheckNodePort]
+  const all = [metadata.uid, metadata.annotations, ports, sessionAffinity, sessionAffinityConfig, outside, ipFamilies]
+  return JSON.stringify(all)
+}
+
+const namesOf = (hosts: readonly Node[]): string => hosts.map(({ metadata }) => metadata.name).join(' ')
+
+const remember = (value: Memory | undefined): Command => ({ do: 'remember', value })
+
+const LONGEST_PAUSE = minutes(5)
+
+/** Says what went wrong, and tries again after a while. */
+function troubled(service: Service, failures: number, what: string) {
+  const onRefusal = note(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${what}: %s`)
+  const after = Math.min(LONGEST_PAUSE, seconds(5) * 2 ** failures)
+  return { onRefusal, otherwise: [{ do: 'lookAgain', after } as const] }
+}
+
+// ---- setting up ----
+
+const LOOK_AT_ONCE: Command = { do: 'lookAgain', after: 0 }
+
+const bodyOf = (service: Service, hosts: readonly Node[]) => ({
+  service: keyOf(service),
+  ports: (service.spec?.ports ?? []).map(({ protocol = 'TCP', port }) => ({ protocol, port })),
+  hosts: hosts.map(({ metadata }) => metadata.name),
+  ...(service.spec?.loadBalancerIP && { address: service.spec.loadBalancerIP }),
+})
+
+const nobody = (service: Service): Command =>
+  record(service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer')
+
+/** The finalizer comes first. */
+function hold(service: Service, failures: number): readonly Command[] {
+  if (isHeld(service)) return []
+  const finalizers = [...(service.metadata.finalizers ?? []), FINALIZER]
+  const held = patchStatus('services', service, 'strategic', { metadata: { finalizers } })
+  return [{ ...held, ...troubled(service, failures, 'failed to add load balancer cleanup finalizer') }]
+}
+
+function ensure(service: Service, hosts: readonly Node[], failures: number): readonly Command[] {
+  const trouble = troubled(service, failures, 'failed to ensure load balancer')
+  return [
+    remember({ wish: wishOf(service), hosts: namesOf(hosts), state: 'being set up', failures: failures + 1 }),
+    record(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer'),
+    ...hold(service, failures),
+    ...(hosts.length === 0 ? [nobody(service)] : []),
+    wish(BALANCERS, balancerFor(service), bodyOf(service, hosts), trouble),
+    LOOK_AT_ONCE,
+  ]
+}
+
+/** The balancer is there: the Service says where. */
+function announce(service: Service, address: string, memory: Memory): readonly Command[] {
+  const isKnown = service.status?.loadBalancer?.ingress?.some(({ ip }) => ip === address)
+  const told = patchStatus('services', service, 'strategic', {
+    status: { loadBalancer: { ingress: [{ ip: address }] } },
+  })
+  return [
+    remember({ ...memory, state: 'settled', failures: 0 }),
+    record(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer'),
+    ...(isKnown ? [] : [{ ...told, ...troubled(service, 0, 'failed to update load balancer status') }]),
+  ]
+}
+
+/** Nodes came or went. */
+function updateHosts(service: Service, hosts: readonly Node[], memory: Memory): readonly Command[] {
+  const names = namesOf(hosts)
+  const why = `[${names}] [node names limited, total number of nodes: ${hosts.length}], error: %s`
+  const says = `Error updating load balancer with new hosts ${why}`
+  const onRefusal = note(service, 'Warning', 'UpdateLoadBalancerFailed', says)
+  const isDone = record(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
+  return [
+    remember({ ...memory, hosts: names, state: 'being updated' }),
+    wish(BALANCERS, balancerFor(service), bodyOf(service, hosts), { onRefusal, otherwise: [LOOK_AT_ONCE] }),
+    hosts.length === 0 ? nobody(service) : isDone,
+    LOOK_AT_ONCE,
+  ]
+}
+
+/** Goes on with what was begun; begins anew where the provider knows nothing of it. */
+function goOn(view: View, service: Service, hosts: readonly Node[], memory: Memory): readonly Command[] {
+  const { code, body } = askCloud(view, `${BALANCERS}/${balancerFor(service)}`)
+  if (code !== 200) return ensure(service, hosts, memory.failures)
+  const balancer = body as Balancer
+  if (memory.state === 'being updated')
+    return balancer.hosts.join(' ') === memory.hosts
+      ? [remember({ ...memory, state: 'settled' }), LOOK_AT_ONCE]
+      : ensure(service, hosts, 0)
+  const after = balancer.readyAt - view.now
+  return after > 0 ? [{ do: 'lookAgain', after }] : announce(service, balancer.address, memory)
+}
+
+// ---- giving back ----
+
+function cleanUp(view: View, service: Service, failures: number): readonly Command[] {
+  const name = balancerFor(service)
+  const isGone = askCloud(view, `${BALANCERS}/${name}`).code === 404
+  const { finalizers = null } = withoutFinalizer(service, FINALIZER).metadata
+  const free = patchStatus('services', service, 'merge', { metadata: { finalizers } })
+  const isTold = (service.status?.loadBalancer?.ingress ?? []).length > 0
+  const forgotten = patchStatus('services', service, 'merge', { status: { loadBalancer: null } })
+  return [
+    remember({ wish: '', hosts: '', state: 'settled', failures: failures + 1 }),
+    ...(isGone ? [] : [record(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer')]),
+    giveBack(BALANCERS, name, troubled(service, failures, 'failed to delete load balancer')),
+    ...(isHeld(service) ? [free] : []),
+    record(service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer'),
+    ...(isTold ? [{ ...forgotten, tolerate: ['NotFound'] as const }] : []),
+  ]
+}
+
+// ---- all of it ----
+
+function settle(view: View, service: Service, memory: Memory | undefined): readonly Command[] {
+  if (!wantsBalancer(service) || needsCleanup(service)) return cleanUp(view, service, memory?.failures ?? 0)
+  const hosts = hostsIn(view)
+  if (memory?.wish !== wishOf(service)) return ensure(service, hosts, 0)
+  if (memory.state !== 'settled') return goOn(view, service, hosts, memory)
+  return memory.hosts === namesOf(hosts) ? [] : updateHosts(service, hosts, memory)
+}
+
+function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+  const service = view.get<Service>('services', key)
+  if (!service) return [remember(undefined)]
+  return whileAtWork(view, () => settle(view, service, memory as Memory | undefined))
+}
+
+// ---- what leads to which Service ----
+
+/** A change that makes another balancer, or none. Deleting begins with an update. */
+function isConcerned(before: Service | undefined, after: Service | undefined): boolean {
+  if (!before) return wantsBalancer(after!) || needsCleanup(after!)
+  if (!after) return wantsBalancer(before)
+  const isWanted = wantsBalancer(after)
+  return needsCleanup(after) || isWanted !== wantsBalancer(before) || (isWanted && wishOf(before) !== wishOf(after))
+}
+
+const hostText = (node: Node | undefined): string => (node ? `${isIncluded(node)} ${node.spec?.providerID}` : '')
+
+const servicesBehind = ({ before, after }: Change, view: View): readonly Key[] =>
+  hostText(before as Node | undefined) === hostText(after as Node | undefined)
+    ? []
+    : view.list<Service>('services').filter(wantsBalancer).map(keyOf)
+
+export const balancing: Job = {
+  name: 'service-controller',
+  watches: {
+    services: ({ key, before, after }) =>
+      isConcerned(before as Service | undefined, after as Service | undefined) ? [key] : [],
+    nodes: servicesBehind,
+  },
+  reconcile,
+}

@@ -1,0 +1,65 @@
+/** What a cloud-controller-manager says while its provider fails, as one with a real API server said it (v1.36.3, the same deeds at the same times). */
+import { beforeEach, expect, test } from 'vitest'
+import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
+import { type Cluster, cluster, seconds } from '../../index.ts'
+
+const SAYING = 'the quota of balancers is exhausted'
+
+let it: Cluster
+
+beforeEach(() => {
+  it = cluster({ nodes: 2, cloud: true, files: ADD_ONS })
+  it.run('kubectl apply -f add-ons/cloud-controller-manager.yaml')
+  it.settle()
+})
+
+const told = (service: string): readonly string[] =>
+  it
+    .run(
+      `kubectl get events --field-selector involvedObject.name=${service} -o custom-columns=R:.reason,C:.count,M:.message --no-headers`,
+    )
+    .out.trim()
+    .split('\n')
+    .map((line) => line.replace(/ +/g, ' '))
+    .sort()
+
+const UPDATE_FAILED = `Error updating load balancer with new hosts [node-1] [node names limited, total number of nodes: 1], error: ${SAYING}`
+
+test('a balancer that cannot be had is asked for again, ever more slowly', () => {
+  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: SAYING } })
+  it.run('kubectl create service loadbalancer two --tcp=80')
+  it.advance(seconds(18))
+  const failed = `Error syncing load balancer: failed to ensure load balancer: ${SAYING}`
+  expect(told('two')).toEqual(['EnsuringLoadBalancer 3 Ensuring load balancer', `SyncLoadBalancerFailed 3 ${failed}`])
+  it.act({ type: 'cloud/touched', deed: { do: 'mend' } })
+  it.advance(seconds(40))
+  expect(told('two')).toContain('EnsuredLoadBalancer 1 Ensured load balancer')
+})
+
+test('a balancer that cannot be changed stays as it is, and is then asked for as if it were new', () => {
+  it.run('kubectl create service loadbalancer web --tcp=80')
+  it.settle()
+  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: SAYING } })
+  it.run('kubectl label node node-2 node.kubernetes.io/exclude-from-external-load-balancers=true')
+  it.advance(seconds(3))
+  expect(told('web')).toEqual([
+    'EnsuredLoadBalancer 1 Ensured load balancer',
+    'EnsuringLoadBalancer 2 Ensuring load balancer',
+    `SyncLoadBalancerFailed 1 Error syncing load balancer: failed to ensure load balancer: ${SAYING}`,
+    `UpdateLoadBalancerFailed 1 ${UPDATE_FAILED}`,
+  ])
+})
+
+test('without a permission the Service waits, and its Events say which', () => {
+  it.run(
+    'kubectl patch clusterrole system:cloud-controller-manager --type=json -p \'[{"op":"remove","path":"/rules/4"}]\'',
+  )
+  it.run('kubectl create service loadbalancer four --tcp=80')
+  it.advance(seconds(8))
+  const who = 'User "system:serviceaccount:kube-system:cloud-controller-manager"'
+  const what = `cannot patch resource "services/status" in API group "" in the namespace "default"`
+  expect(told('four')).toEqual([
+    'EnsuringLoadBalancer 2 Ensuring load balancer',
+    `SyncLoadBalancerFailed 2 Error syncing load balancer: failed to add load balancer cleanup finalizer: services "four" is forbidden: ${who} ${what}`,
+  ])
+})

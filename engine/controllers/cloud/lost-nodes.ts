@@ -1,0 +1,58 @@
+/**
+ * A silent node may be broken, or its machine may be no more. The provider knows: a Node whose machine was given back is deleted, so that its
+ * Pods are free for another; one whose machine was switched off gets a taint.
+ *
+ * Upstream: staging/src/k8s.io/cloud-provider/controllers/nodelifecycle
+ */
+import type { Key } from '../../api/object.ts'
+import type { Node } from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { isNodeReady } from '../../kinds/core/node/node.ts'
+import { type Millis, seconds } from '../../std/time.ts'
+import { patch, record, remove } from '../ask.ts'
+import { askCloud, whileAtWork } from './asking.ts'
+import type { RentedMachine } from './cloud.ts'
+import type { Job } from './job.ts'
+
+const SHUT_DOWN = 'node.cloudprovider.kubernetes.io/shutdown'
+
+type Taints = NonNullable<NonNullable<Node['spec']>['taints']>
+
+const withTaints = (node: Node, taints: Taints): Command =>
+  patch('nodes', node, 'merge', { spec: { taints: taints.length > 0 ? taints : null } })
+
+function deleted(node: Node): readonly Command[] {
+  const says = `Deleting node ${node.metadata.name} because it does not exist in the cloud provider`
+  return [record(node, 'Normal', 'DeletingNode', says), remove('nodes', node)]
+}
+
+/** All nodes are looked at together, every five seconds. */
+const PERIOD: Millis = seconds(5)
+
+function ask(view: View, node: Node): readonly Command[] {
+  const taints = node.spec?.taints ?? []
+  const others = taints.filter(({ key }) => key !== SHUT_DOWN)
+  const isMarked = others.length < taints.length
+  if (isNodeReady(node as never)) return isMarked ? [withTaints(node, others)] : []
+  const { code, body } = askCloud(view, `machines/${node.metadata.name}`)
+  if (code === 404) return deleted(node)
+  if (code !== 200) return [{ do: 'lookAgain', after: PERIOD }]
+  if (isMarked || !(body as RentedMachine).isOff) return []
+  return [withTaints(node, [...taints, { key: SHUT_DOWN, effect: 'NoSchedule' }])]
+}
+
+function reconcile(view: View, name: Key): readonly Command[] {
+  const node = view.get<Node>('nodes', name)
+  const early = view.now % PERIOD
+  if (!node) return []
+  return whileAtWork(view, () => (early > 0 ? [{ do: 'lookAgain', after: PERIOD - early }] : ask(view, node)))
+}
+
+export const missing: Job = {
+  name: 'cloud-node-lifecycle-controller',
+  watches: {
+    nodes: ({ key, before, after }) =>
+      after && (!before || isNodeReady(before as never) !== isNodeReady(after as never)) ? [key] : [],
+  },
+  reconcile,
+}

@@ -1,0 +1,81 @@
+/**
+ * A node in a cloud begins with a taint, because its kubelet does not know what the machine is: nothing is placed there until somebody has asked
+ * the provider. This is who asks, writes down what was said, and takes the taint away.
+ *
+ * Upstream: staging/src/k8s.io/cloud-provider/controllers/node
+ * Left out: addresses that change while a machine runs, addresses that a kubelet was given.
+ */
+import type { Key } from '../../api/object.ts'
+import type { Node } from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
+import { patchStatus, record, update } from '../ask.ts'
+import { askCloud, whileAtWork } from './asking.ts'
+import { REGION, type RentedMachine } from './cloud.ts'
+import type { Job } from './job.ts'
+
+/** Each with the name that it had before. */
+const LABELS = {
+  type: ['beta.kubernetes.io/instance-type', 'node.kubernetes.io/instance-type'],
+  zone: ['failure-domain.beta.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
+  region: ['failure-domain.beta.kubernetes.io/region', 'topology.kubernetes.io/region'],
+} as const
+
+function labelsFor({ type, zone }: RentedMachine): Readonly<Record<string, string>> {
+  const said = { type, zone, region: REGION }
+  const labels = Object.entries(said).flatMap(([what, value]) =>
+    LABELS[what as keyof typeof LABELS].map((label) => [label, value] as const),
+  )
+  return Object.fromEntries(labels)
+}
+
+export const providerIdOf = ({ zone, id }: RentedMachine): string => `example:///${zone}/${id}`
+
+/** The node as it is known from now on, without the taint. */
+function known(node: Node, machine: RentedMachine): Node {
+  const { taints = [], providerID = providerIdOf(machine), ...spec } = node.spec ?? {}
+  const left = taints.filter(({ key }) => key !== UNINITIALIZED)
+  const labels = { ...node.metadata.labels, ...labelsFor(machine) }
+  return {
+    ...node,
+    metadata: { ...node.metadata, labels },
+    spec: { ...spec, providerID, ...(left.length > 0 && { taints: left }) },
+  }
+}
+
+function initialize(view: View, node: Node): readonly Command[] {
+  const { code, body } = askCloud(view, `machines/${node.metadata.name}`)
+  if (code !== 200) return [{ do: 'retry' }]
+  const machine = body as RentedMachine
+  const hostname = node.status?.addresses?.filter(({ type }) => type === 'Hostname') ?? []
+  const addresses = [{ type: 'InternalIP', address: machine.address }, ...hostname]
+  return [
+    update('nodes', known(node, machine)),
+    patchStatus('nodes', node, 'strategic', { status: { addresses } }),
+    record(node, 'Normal', 'Synced', 'Node synced successfully'),
+  ]
+}
+
+/** Somebody may have changed a label under its old name: the new one follows. */
+function renamed(node: Node): readonly Command[] {
+  const { labels = {} } = node.metadata
+  const wrong = Object.values(LABELS).filter(
+    ([old, label]) => labels[old] !== undefined && labels[old] !== labels[label],
+  )
+  if (wrong.length === 0) return []
+  const right = Object.fromEntries(wrong.map(([old, label]) => [label, labels[old]!]))
+  return [update('nodes', { ...node, metadata: { ...node.metadata, labels: { ...labels, ...right } } })]
+}
+
+function reconcile(view: View, name: Key): readonly Command[] {
+  const node = view.get<Node>('nodes', name)
+  if (!node) return []
+  const isNew = node.spec?.taints?.some(({ key }) => key === UNINITIALIZED)
+  return whileAtWork(view, () => (isNew ? initialize(view, node) : renamed(node)))
+}
+
+export const greeting: Job = {
+  name: 'cloud-node-controller',
+  watches: { nodes: ({ key, after }) => (after ? [key] : []) },
+  reconcile,
+}

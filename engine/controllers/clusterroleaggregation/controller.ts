@@ -1,0 +1,35 @@
+/**
+ * Keeps ClusterRoles that are the sum of others up to date. It looks at all sums when any role changes, for any may be a part of them.
+ *
+ * Upstream: pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go
+ */
+import { equalJson } from '../../api/equal.ts'
+import type { Key } from '../../api/object.ts'
+import type { ClusterRole } from '../../api/types.generated.ts'
+import type { Command, Controller, View } from '../../client/controller.ts'
+import { AGGREGATOR, summed, sumOf } from '../../kinds/rbac/role/aggregation.ts'
+import { asking } from '../ask.ts'
+
+const ROLES = 'clusterroles.rbac.authorization.k8s.io'
+
+const sums = (_change: unknown, view: View): readonly Key[] =>
+  view
+    .list<ClusterRole>(ROLES)
+    .filter(({ aggregationRule }) => aggregationRule)
+    .map(({ metadata }) => metadata.name)
+
+function reconcile(view: View, name: Key): readonly Command[] {
+  const role = view.get<ClusterRole>(ROLES, name)
+  if (!role?.aggregationRule) return []
+  const rules = sumOf(role, view.list<ClusterRole>(ROLES))
+  if (equalJson(rules, role.rules ?? [])) return []
+  const options = { fieldManager: AGGREGATOR, force: true }
+  return [asking({ verb: 'patch', patchType: 'apply', resource: ROLES, name, body: summed(role, rules), options })]
+}
+
+export const aggregationController: Controller = {
+  name: AGGREGATOR,
+  workers: 5,
+  watches: { [ROLES]: sums },
+  reconcile,
+}

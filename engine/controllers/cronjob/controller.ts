@@ -1,0 +1,290 @@
+/**
+ * Makes a Job whenever its time has come. It is woken at that time and finds out itself which one it is, so that a controller that was away makes up
+ * for the last time that it missed, and for no others.
+ *
+ * Upstream: pkg/controller/cronjob/{cronjob_controllerv2,utils}.go
+ */
+import { controllerOf, controllerReference, isDeleting, type Key, keyFor } from '../../api/object.ts'
+import type { CronJob, CronJobStatus, Job, ObjectReference } from '../../api/types.generated.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { EPOCH, instantOf, type Millis, seconds, timestamp, unixTimestamp } from '../../std/time.ts'
+import { create, note, record, remove, updateStatus } from '../ask.ts'
+import { isFinishedJob, isTrue, JOBS } from '../job/job.ts'
+import { ownedBy } from '../replicaset/claim.ts'
+import { nextTime } from './next-time.ts'
+
+const CRON_JOBS = 'cronjobs.batch'
+
+/** It looks a little after the time, so as not to be too early. */
+const AFTERWARDS: Millis = 100
+
+const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
+
+/** One look: the status as it will be, and what is done on the way. */
+interface Look {
+  readonly view: View
+  readonly cronJob: CronJob
+  readonly jobs: readonly Job[]
+  readonly status: CronJobStatus
+  readonly commands: readonly Command[]
+  /** A Job is being made: the status waits until that can be written down, too. */
+  readonly starts?: true
+}
+
+const doing = (look: Look, ...commands: readonly Command[]): Look => ({
+  ...look,
+  commands: [...look.commands, ...commands],
+})
+
+const activeOf = ({ active }: CronJobStatus): readonly ObjectReference[] => active ?? []
+
+function withActive({ active: _, ...status }: CronJobStatus, active: readonly ObjectReference[]): CronJobStatus {
+  return { ...status, ...(active.length > 0 && { active }) }
+}
+
+const withoutActive = (status: CronJobStatus, uid: string): CronJobStatus =>
+  withActive(
+    status,
+    activeOf(status).filter((one) => one.uid !== uid),
+  )
+
+const referenceTo = ({ metadata }: Job): ObjectReference => ({
+  kind: 'Job',
+  namespace: metadata.namespace!,
+  name: metadata.name,
+  uid: metadata.uid,
+  apiVersion: 'batch/v1',
+  resourceVersion: metadata.resourceVersion,
+})
+
+// ---- what became of the Jobs ----
+
+function withEnd(look: Look, job: Job): Look {
+  const { cronJob, status } = look
+  const isActive = activeOf(status).some(({ uid }) => uid === job.metadata.uid)
+  const how = isTrue(job.status, 'Complete') ? 'Complete' : 'Failed'
+  const seen = `Saw completed job: ${job.metadata.name}, condition: ${how}`
+  const told = isActive ? doing(look, record(cronJob, 'Normal', 'SawCompletedJob', seen)) : look
+  const end = job.status?.completionTime
+  const isLatest = end !== undefined && (status.lastSuccessfulTime ?? '') < end
+  const next = withoutActive(status, job.metadata.uid)
+  return { ...told, status: isLatest ? { ...next, lastSuccessfulTime: end } : next }
+}
+
+function withUnexpected(look: Look, job: Job): Look {
+  if (activeOf(look.status).some(({ uid }) => uid === job.metadata.uid)) return look
+  const message = `Saw a job that the controller did not create or forgot: ${job.metadata.name}`
+  return doing(look, record(look.cronJob, 'Warning', 'UnexpectedJob', message))
+}
+
+const withJob = (look: Look, job: Job): Look => (isFinishedJob(job) ? withEnd(look, job) : withUnexpected(look, job))
+
+function withMissing(look: Look, { name, uid }: ObjectReference): Look {
+  if (look.jobs.some(({ metadata }) => metadata.uid === uid)) return look
+  const told = doing(look, record(look.cronJob, 'Normal', 'MissingJob', `Active job went missing: ${name}`))
+  return { ...told, status: withoutActive(look.status, uid!) }
+}
+
+// ---- history ----
+
+const startOf = ({ status }: Job): string => status?.startTime ?? '~'
+
+const byStart = (a: Job, b: Job): number =>
+  startOf(a) === startOf(b) ? (a.metadata.name < b.metadata.name ? -1 : 1) : startOf(a) < startOf(b) ? -1 : 1
+
+function deletion({ cronJob }: Look, job: Job): Command {
+  const { name } = job.metadata
+  return remove(
+    JOBS,
+    job,
+    { propagationPolicy: 'Background' },
+    {
+      onSuccess: note(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`),
+      onRefusal: note(cronJob, 'Warning', 'FailedDelete', 'Deleted job: %s'),
+    },
+  )
+}
+
+function forgetOldest(look: Look, how: 'Complete' | 'Failed', limit: number | undefined): Look {
+  const ended = look.jobs.filter((job) => isTrue(job.status, how) && !isDeleting(job)).sort(byStart)
+  const tooMany = limit === undefined ? 0 : Math.max(0, ended.length - limit)
+  const old = ended.slice(0, tooMany)
+  const status = old.reduce((left, { metadata }) => withoutActive(left, metadata.uid), look.status)
+  return { ...doing(look, ...old.map((job) => deletion(look, job))), status }
+}
+
+/** Of a Job that goes as soon as it has ended nobody says that it has. */
+function withHistory(look: Look): Look {
+  const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = look.cronJob.spec
+  return forgetOldest(forgetOldest(look, 'Complete', successfulJobsHistoryLimit), 'Failed', failedJobsHistoryLimit)
+}
+
+// ---- the next Job ----
+
+/** More than this many missed times are worth a warning. */
+const MANY = 100
+
+interface Due {
+  /** The last time that has come and was not used. */
+  readonly last: Millis | undefined
+  readonly next: Millis | undefined
+  readonly missed: number
+}
+
+/** From when times count: those before were used, or are too long ago. */
+function sinceWhen({ metadata, spec }: CronJob, status: CronJobStatus, now: Millis): Millis {
+  const since = instantOf(status.lastScheduleTime ?? metadata.creationTimestamp)!
+  const { startingDeadlineSeconds: deadline } = spec
+  return deadline === undefined ? since : Math.max(since, now - seconds(deadline))
+}
+
+/** Goes through the times one by one; a long absence is jumped over by its regular step. */
+function dueOf(cronJob: CronJob, status: CronJobStatus, now: Millis): Due {
+  const { schedule, timeZone } = cronJob.spec
+  const after = (time: Millis) => nextTime(schedule, timeZone, time)
+  let last: Millis | undefined
+  let missed = 0
+  let next = after(sinceWhen(cronJob, status, now))
+  while (next !== undefined && next <= now) {
+    last = next
+    missed++
+    const following = after(next)
+    const step = following === undefined ? 0 : following - next
+    const skipped = missed === 2 && step > 0 ? Math.max(0, Math.floor((now - next) / step) - 1) : 0
+    missed += skipped
+    next = skipped > 0 ? after(next + skipped * step - 1) : following
+  }
+  return { last, next, missed }
+}
+
+const jobName = ({ metadata }: CronJob, time: Millis): string =>
+  `${metadata.name}-${Math.floor((EPOCH + time) / 60_000)}`
+
+function jobOf(cronJob: CronJob, time: Millis): Record<string, unknown> {
+  const { metadata, spec } = cronJob.spec.jobTemplate
+  const { labels, annotations } = metadata ?? {}
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: {
+      name: jobName(cronJob, time),
+      namespace: cronJob.metadata.namespace,
+      ...(labels && { labels }),
+      annotations: { ...annotations, [SCHEDULED]: unixTimestamp(EPOCH + time) },
+      ownerReferences: [controllerReference(cronJob)],
+    },
+    spec,
+  }
+}
+
+const TOO_MANY = 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
+
+/** Why no Job is made for this time, with what is said about it; undefined when one is. */
+function hindrance({ cronJob, status, view }: Look, time: Millis): readonly Command[] | undefined {
+  const { startingDeadlineSeconds: deadline, concurrencyPolicy } = cronJob.spec
+  if (deadline !== undefined && time + seconds(deadline) < view.now) {
+    const missed = `Missed scheduled time to start a job: ${timestamp(time)}`
+    return [record(cronJob, 'Warning', 'MissSchedule', missed)]
+  }
+  const name = jobName(cronJob, time)
+  if (status.lastScheduleTime === timestamp(time) || activeOf(status).some((one) => one.name === name)) return []
+  if (concurrencyPolicy !== 'Forbid' || activeOf(status).length === 0) return undefined
+  const running = 'Not starting job because prior execution is running and concurrency policy is Forbid'
+  return [record(cronJob, 'Normal', 'JobAlreadyActive', running)]
+}
+
+/** What is kept until the Job that was just made can be written down. */
+interface Started {
+  readonly time: Millis
+  /** The uids of those that had to go for it. */
+  readonly replaced: readonly string[]
+  /** What else there is to write. */
+  readonly status: CronJobStatus
+}
+
+/** Under `Replace` those that still run have to go first. */
+function start(look: Look, time: Millis): Look {
+  const { cronJob, jobs, status } = look
+  const isActive = ({ metadata }: Job) => activeOf(status).some(({ uid }) => uid === metadata.uid)
+  const replaced = cronJob.spec.concurrencyPolicy === 'Replace' ? jobs.filter(isActive) : []
+  const message = `Created job ${jobName(cronJob, time)}`
+  const made = create(JOBS, cronJob.metadata.namespace, jobOf(cronJob, time), {
+    onSuccess: note(cronJob, 'Normal', 'SuccessfulCreate', message),
+    onRefusal: note(cronJob, 'Warning', 'FailedCreate', 'Error creating job: %s'),
+    otherwise: [...written({ ...look, commands: [] }), { do: 'retry' }],
+  })
+  const started: Started = { time, replaced: replaced.map(({ metadata }) => metadata.uid), status }
+  const deletions = replaced.map((job) => deletion(look, job))
+  const rest: readonly Command[] = [
+    { do: 'remember', value: started },
+    { do: 'lookAgain', after: 0 },
+  ]
+  return { ...doing(look, ...deletions, made, ...rest), starts: true }
+}
+
+/** The Job that was just made is written down with the uid that it got. */
+function withStarted(look: Look, { time, replaced, status: before }: Started): Look {
+  const { cronJob, view } = look
+  const status = replaced.reduce(withoutActive, before)
+  const job = view.get<Job>(JOBS, keyFor(cronJob.metadata.namespace, jobName(cronJob, time)))
+  const forgotten = doing(look, { do: 'remember', value: undefined })
+  if (!job || controllerOf(job)?.uid !== cronJob.metadata.uid) return { ...forgotten, status }
+  const active = [...activeOf(status), referenceTo(job)]
+  return { ...forgotten, status: { ...withActive(status, active), lastScheduleTime: timestamp(time) } }
+}
+
+function schedule(look: Look): Look {
+  const { cronJob, status, view } = look
+  const { last, next, missed } = dueOf(cronJob, status, view.now)
+  const warned = missed > MANY ? doing(look, record(cronJob, 'Warning', 'TooManyMissedTimes', TOO_MANY)) : look
+  const excuse = last === undefined ? [] : hindrance(look, last)
+  if (!excuse) return start(warned, last!)
+  const waiting: readonly Command[] =
+    next === undefined ? [] : [{ do: 'lookAgain', after: next + AFTERWARDS - view.now }]
+  return doing(warned, ...excuse, ...waiting)
+}
+
+// ---- one look ----
+
+const isSame = (one: CronJobStatus, other: CronJobStatus): boolean =>
+  one.lastScheduleTime === other.lastScheduleTime &&
+  one.lastSuccessfulTime === other.lastSuccessfulTime &&
+  activeOf(one).length === activeOf(other).length &&
+  activeOf(one).every(({ uid }, index) => uid === activeOf(other)[index]!.uid)
+
+/** The status is written after the Jobs, before what is left to wait for. */
+function written({ cronJob, status, commands, starts }: Look): readonly Command[] {
+  if (starts || isSame(status, cronJob.status ?? {})) return commands
+  const waits = commands.filter((command) => command.do === 'lookAgain')
+  const deeds = commands.filter((command) => command.do !== 'lookAgain')
+  return [...deeds, updateStatus(CRON_JOBS, { ...cronJob, status } as CronJob), ...waits]
+}
+
+function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+  const cronJob = view.get<CronJob>(CRON_JOBS, key)
+  if (!cronJob) return []
+  const started = memory as Started | undefined
+  const jobs = ownedBy<Job>(view, JOBS, cronJob.metadata.uid)
+  const begun: Look = { view, cronJob, jobs, status: cronJob.status ?? {}, commands: [] }
+  const known = started === undefined ? begun : withStarted(begun, started)
+  const tidy = jobs.reduce(withJob, withHistory(known))
+  const seen = activeOf(tidy.status).reduce(withMissing, tidy)
+  const isIdle = isDeleting(cronJob) || cronJob.spec.suspend
+  return written(isIdle ? seen : schedule(seen))
+}
+
+function keysOfJob({ before, after }: Change): readonly Key[] {
+  const job = (after ?? before)!
+  const owner = controllerOf(job)
+  return owner?.kind === 'CronJob' ? [keyFor(job.metadata.namespace, owner.name)] : []
+}
+
+export const cronJobController: Controller = {
+  name: 'cronjob-controller',
+  workers: 5,
+  watches: {
+    [CRON_JOBS]: ({ key }) => [key],
+    [JOBS]: keysOfJob,
+  },
+  reconcile,
+}

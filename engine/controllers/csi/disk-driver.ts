@@ -1,0 +1,360 @@
+/**
+ * The driver of a cloud's disks, as CSI wants one: it makes a disk for a claim in the zone of the Pod, attaches it to one node after another, makes it
+ * larger, and deletes it. The cloud is made up; what happens is what the programs beside every driver do.
+ *
+ * Upstream: github.com/kubernetes-csi/{external-provisioner,external-attacher,external-resizer,node-driver-registrar}
+ * Left out: each of those programs' own name in Events; that kubelets, and not the driver, say which volumes are in use and that a file
+ * system has grown; finalizers by which the attacher holds volumes.
+ */
+import { isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
+import type {
+  CSINode,
+  Node,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+  Volume,
+  VolumeAttachment,
+} from '../../api/types.generated.ts'
+import { EXISTENCE, PHASE, READINESS, SPEC } from '../../client/aspects.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { isNodeReady } from '../../kinds/core/node/node.ts'
+import { ZONE } from '../../kinds/core/node/places.ts'
+import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
+import { isPodReady, isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { type Millis, seconds, timestamp } from '../../std/time.ts'
+import { create, patchStatus, record, remove, update, updateStatus } from '../ask.ts'
+import { oneStep, withoutFinalizer } from '../steps.ts'
+import { isGrowing } from '../volume/expand.ts'
+import { copyDisk, DISK_DRIVER, volumeNameOn } from './disks.ts'
+import {
+  begun,
+  CLAIMS,
+  classToServe,
+  failed,
+  isRunning,
+  isToBeDeleted,
+  LOOK_LATER,
+  LOOK_SOON,
+  SELECTED_NODE,
+  succeeded,
+  VOLUMES,
+  volumeFor,
+  volumeNameFor,
+} from './provisioning.ts'
+import { originalOf } from './snapshots/restoring.ts'
+
+export const NAME = DISK_DRIVER
+const DRIVERS = 'csidrivers.storage.k8s.io'
+const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
+const NODES = 'csinodes.storage.k8s.io'
+
+export const CONTROLLER = 'kube-system/app=disk-csi-controller'
+const ON_NODES = 'disk-csi-node'
+
+/**
+ * An annotation of the CSIDriver object. With it the driver stands in for one that is not modelled: it needs no Pods,
+ * its volumes are reachable from every zone, and they start empty whatever their data source is.
+ */
+export const STAND_IN = 'kubefold/stand-in'
+
+const isStandIn = (view: View): boolean =>
+  view.get<KubeObject>(DRIVERS, NAME)?.metadata.annotations?.[STAND_IN] === 'true'
+
+const isAvailable = (view: View): boolean => isStandIn(view) || isRunning(view, CONTROLLER)
+
+/** What the cloud needs for each of its works. */
+const WORKING: Millis = seconds(2)
+
+interface Work {
+  readonly what: string
+  readonly done: Millis
+}
+
+/** Something takes a while: first `begin`, then `end` when the cloud has done it. */
+export function inTwo(
+  view: View,
+  memory: unknown,
+  what: string,
+  begin: readonly Command[],
+  end: readonly Command[],
+): readonly Command[] {
+  const work = memory as Work | undefined
+  if (work?.what !== what)
+    return [
+      ...begin,
+      { do: 'remember', value: { what, done: view.now + WORKING } },
+      { do: 'lookAgain', after: WORKING },
+    ]
+  const after = work.done - view.now
+  return after > 0 ? [{ do: 'lookAgain', after }] : [{ do: 'remember', value: undefined }, ...end]
+}
+
+// ---- making ----
+
+const zoneOf = (node: KubeObject | undefined): string | undefined => node?.metadata.labels?.[ZONE]
+
+/** In the zone of the Pod that will use it; if nobody knows that Pod yet, in any. */
+function zoneFor(view: View, { metadata }: PersistentVolumeClaim): string | undefined {
+  const selected = metadata.annotations?.[SELECTED_NODE]
+  if (selected) return zoneOf(view.get('nodes', selected))
+  const zones = [...new Set(view.list<KubeObject>('nodes').flatMap((node) => zoneOf(node) ?? []))].sort()
+  return zones[Math.floor(view.draw('disk zone', metadata.uid) * zones.length)]
+}
+
+const handleFor = ({ metadata }: PersistentVolumeClaim): string => `disk-${metadata.uid.slice(0, 8)}`
+
+function diskFor(view: View, claim: PersistentVolumeClaim, storageClass: StorageClass): PersistentVolume {
+  const zone = isStandIn(view) ? undefined : zoneFor(view, claim)
+  const here = { key: ZONE, operator: 'In' as const, values: [zone ?? ''] }
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [here] }] } }
+  const made = volumeFor(
+    claim,
+    storageClass,
+    {},
+    {
+      csi: { driver: NAME, fsType: 'ext4', volumeHandle: handleFor(claim) },
+      ...(zone !== undefined && { nodeAffinity }),
+    },
+  )
+  return { ...made, metadata: { ...made.metadata, finalizers: [PROTECTION] } }
+}
+
+const PROTECTION = 'external-provisioner.volume.kubernetes.io/finalizer'
+
+// ---- growing ----
+
+type Condition = NonNullable<NonNullable<PersistentVolumeClaim['status']>['conditions']>[number]
+
+const condition = (type: string, now: Millis, message?: string): Condition =>
+  ({
+    type,
+    status: 'True',
+    lastProbeTime: null,
+    lastTransitionTime: timestamp(now),
+    ...(message && { message }),
+  }) as never
+
+const wanted = ({ spec }: PersistentVolumeClaim): { readonly storage: string } => ({
+  storage: String(spec?.resources?.requests?.storage ?? '0'),
+})
+
+const withGrowth = (claim: PersistentVolumeClaim, step: string, conditions: readonly Condition[]) =>
+  updateStatus(CLAIMS, {
+    ...claim,
+    status: {
+      ...claim.status,
+      allocatedResources: wanted(claim),
+      allocatedResourceStatuses: { storage: step },
+      conditions,
+    },
+  } as PersistentVolumeClaim)
+
+const PENDING = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
+
+/** The disk is larger; now its file system has to be, where it is mounted. */
+function growInside(view: View, claim: PersistentVolumeClaim, volume: PersistentVolume, memory: unknown) {
+  const user = view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).find((pod) => pod.status?.phase === 'Running')
+  if (!user) return [LOOK_LATER]
+  const { conditions: _, allocatedResourceStatuses: __, ...status } = claim.status ?? {}
+  const grown = { ...claim, status: { ...status, capacity: wanted(claim) } } as PersistentVolumeClaim
+  const where = `${JSON.stringify(volume.metadata.name)} ${user.spec.nodeName}`
+  const says = `MountVolume.NodeExpandVolume succeeded for volume ${where}`
+  return inTwo(
+    view,
+    memory,
+    'inside',
+    [],
+    [updateStatus(CLAIMS, grown), record(user, 'Normal', 'FileSystemResizeSuccessful', says)],
+  )
+}
+
+function grow(view: View, claim: PersistentVolumeClaim, memory: unknown): readonly Command[] {
+  const volume = view.get<PersistentVolume>(VOLUMES, claim.spec?.volumeName ?? '')
+  if (volume?.spec?.csi?.driver !== NAME) return []
+  if (volume.spec.capacity?.storage === wanted(claim).storage) {
+    if (claim.status?.conditions?.some(({ type }) => type === 'FileSystemResizePending'))
+      return growInside(view, claim, volume, memory)
+    return [
+      withGrowth(claim, 'NodeResizePending', [condition('FileSystemResizePending', view.now, PENDING)]),
+      record(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node'),
+      LOOK_SOON,
+    ]
+  }
+  const larger = { ...volume, spec: { ...volume.spec, capacity: wanted(claim) } } as PersistentVolume
+  const says = `External resizer is resizing volume ${volume.metadata.name}`
+  const begin = [
+    record(claim, 'Normal', 'Resizing', says),
+    withGrowth(claim, 'ControllerResizeInProgress', [condition('Resizing', view.now)]),
+  ]
+  return inTwo(view, memory, 'larger', begin, oneStep(update(VOLUMES, larger)))
+}
+
+function settleClaim(view: View, key: Key, memory: unknown): readonly Command[] {
+  const claim = view.get<PersistentVolumeClaim>(CLAIMS, key)
+  if (!claim) return []
+  const isThere = isAvailable(view)
+  if (isGrowing(claim)) return isThere ? grow(view, claim, memory) : [LOOK_LATER]
+  const storageClass = classToServe(view, claim, NAME)
+  if (!storageClass || view.get(VOLUMES, volumeNameFor(claim))) return []
+  if (!isThere) return [LOOK_LATER]
+  const original = isStandIn(view) ? undefined : originalOf(view, claim, storageClass)
+  if (typeof original === 'string') return [begun(claim), ...failed(claim, original)]
+  const copied = original ? [copyDisk(NAME, original.handle, handleFor(claim))] : []
+  const made = create(VOLUMES, undefined, diskFor(view, claim, storageClass) as never)
+  return inTwo(view, memory, 'made', [begun(claim), ...copied], [made, succeeded(claim)])
+}
+
+// ---- deleting ----
+
+function settleVolume(view: View, name: Key): readonly Command[] {
+  const volume = view.get<PersistentVolume>(VOLUMES, name)
+  if (!volume || !isToBeDeleted(volume, NAME)) return []
+  if (!isAvailable(view)) return [LOOK_LATER]
+  if (isDeleting(volume))
+    return volume.metadata.finalizers?.includes(PROTECTION)
+      ? [update(VOLUMES, withoutFinalizer(volume, PROTECTION))]
+      : []
+  const [attached] = view.by<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
+  if (!attached) return [remove(VOLUMES, volume), LOOK_SOON]
+  const why = `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}`
+  return [record(volume, 'Warning', 'VolumeFailedDelete', why), { do: 'retry' }]
+}
+
+// ---- attaching ----
+
+const ATTACHED_BY = 'external-attacher/disk-csi-example-com'
+
+function settleAttachment(view: View, name: Key, memory: unknown): readonly Command[] {
+  const attachment = view.get<VolumeAttachment>(ATTACHMENTS, name)
+  if (attachment?.spec.attacher !== NAME) return []
+  if (!isAvailable(view)) return [LOOK_LATER]
+  const { finalizers = [], annotations } = attachment.metadata
+  if (isDeleting(attachment)) {
+    const gone = update(ATTACHMENTS, withoutFinalizer(attachment, ATTACHED_BY))
+    return finalizers.includes(ATTACHED_BY) ? inTwo(view, memory, 'detached', [], [gone]) : []
+  }
+  if (attachment.status?.attached) return []
+  if (finalizers.includes(ATTACHED_BY))
+    return inTwo(
+      view,
+      memory,
+      'attached',
+      [],
+      [updateStatus(ATTACHMENTS, { ...attachment, status: { attached: true } } as never)],
+    )
+  const known = { ...annotations, 'csi.alpha.kubernetes.io/node-id': attachment.spec.nodeName }
+  const metadata = { ...attachment.metadata, finalizers: [...finalizers, ATTACHED_BY], annotations: known }
+  return oneStep(update(ATTACHMENTS, { ...attachment, metadata }))
+}
+
+// ---- nodes ----
+
+const MOST_DISKS = 25
+
+/** The node says that it has the driver, from when the driver's Pod is ready there until that is gone. */
+function register(view: View, node: Node): readonly Command[] {
+  const { name, uid } = node.metadata
+  const pods = view.by<Pod>('pods', 'node', name).filter((pod) => pod.metadata.labels?.app === ON_NODES)
+  const known = view.get<CSINode>(NODES, name)
+  const others = (known?.spec.drivers ?? []).filter((driver) => driver.name !== NAME)
+  if (known && others.length < (known.spec.drivers ?? []).length)
+    return pods.length > 0 || isStandIn(view) || !isNodeReady(node as never)
+      ? []
+      : [update(NODES, { ...known, spec: { drivers: others } } as CSINode)]
+  if (!isStandIn(view) && !pods.some(isPodReady)) return []
+  const limits = { topologyKeys: [ZONE], allocatable: { count: MOST_DISKS } }
+  const driver = { name: NAME, nodeID: name, ...(!isStandIn(view) && limits) }
+  if (known) return [update(NODES, { ...known, spec: { drivers: [...others, driver] } } as CSINode)]
+  const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid }]
+  const body = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'CSINode',
+    metadata: { name, ownerReferences },
+    spec: { drivers: [driver] },
+  }
+  return [create(NODES, undefined, body)]
+}
+
+const OWN = `kubernetes.io/csi/${NAME}^`
+
+/** The disks that Pods of a node use. */
+function usedOn(view: View, node: string): readonly string[] {
+  const names = view.by<VolumeAttachment>(ATTACHMENTS, 'node', node).flatMap(({ spec }) => {
+    const volume = view.get<PersistentVolume>(VOLUMES, spec.source.persistentVolumeName ?? '')
+    const { claimRef, csi } = volume?.spec ?? {}
+    const users = view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyFor(claimRef?.namespace, claimRef?.name ?? '')}`)
+    return csi?.driver === NAME && users.some((pod) => pod.spec.nodeName === node && !isPodTerminal(pod))
+      ? [volumeNameOn(csi)]
+      : []
+  })
+  return names.sort()
+}
+
+/** A node that is silent says no more what it uses: what it said last still counts. */
+function settleNode(view: View, name: Key): readonly Command[] {
+  const node = view.get<Node>('nodes', name)
+  if (!node) return []
+  const said = node.status?.volumesInUse ?? []
+  const used = [...said.filter((one) => !one.startsWith(OWN)), ...usedOn(view, name)]
+  const isNews = isNodeReady(node as never) && used.join() !== said.join()
+  const volumesInUse = used.length > 0 ? used : null
+  return [
+    ...register(view, node),
+    ...(isNews ? [patchStatus('nodes', node, 'merge', { status: { volumesInUse } } as never)] : []),
+  ]
+}
+
+// ---- all of it ----
+
+const SETTLE: Readonly<Record<string, (view: View, key: Key, memory: unknown) => readonly Command[]>> = {
+  claim: settleClaim,
+  volume: settleVolume,
+  attachment: settleAttachment,
+  node: settleNode,
+}
+
+function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+  const space = key.indexOf(' ')
+  return SETTLE[key.slice(0, space)]!(view, key.slice(space + 1), memory)
+}
+
+const nodeOf = (object: KubeObject | undefined): readonly Key[] => {
+  const name = (object as { spec?: { nodeName?: string } } | undefined)?.spec?.nodeName
+  return name ? [`node ${name}`] : []
+}
+
+/** Pods of the driver itself, and those that may use a disk. */
+const isOfInterest = (pod: KubeObject): boolean =>
+  pod.metadata.labels?.app === ON_NODES ||
+  ((pod as Pod & { spec: { volumes?: readonly Volume[] } }).spec.volumes ?? []).some(
+    (volume) => claimNameOf(pod.metadata.name, volume) !== undefined,
+  )
+
+/** Everything, when the driver is made known. */
+const all = (view: View): readonly Key[] => [
+  ...view.list<KubeObject>('nodes').map((node) => `node ${keyOf(node)}`),
+  ...view.list<KubeObject>(CLAIMS).map((claim) => `claim ${keyOf(claim)}`),
+  ...view.list<KubeObject>(ATTACHMENTS).map((attachment) => `attachment ${keyOf(attachment)}`),
+]
+
+const keysOfAttachment = ({ key, before, after }: Change): readonly Key[] => [
+  ...(after ? [`attachment ${key}`] : []),
+  ...nodeOf(after ?? before),
+]
+
+export const diskDriver: Controller = {
+  name: 'disk-driver',
+  identity: 'system:serviceaccount:kube-system:disk-csi-driver',
+  eventSource: NAME,
+  workers: 4,
+  goesBy: { pods: EXISTENCE | SPEC | PHASE | READINESS },
+  watches: {
+    [DRIVERS]: ({ key, after }, view) => (after && key === NAME ? all(view) : []),
+    pods: ({ before, after }) => (isOfInterest((after ?? before)!) ? nodeOf(after ?? before) : []),
+    [CLAIMS]: ({ key, after }) => (after ? [`claim ${key}`] : []),
+    [VOLUMES]: ({ key, after }) => (after ? [`volume ${key}`] : []),
+    [ATTACHMENTS]: keysOfAttachment,
+  },
+  reconcile,
+}

@@ -1,0 +1,69 @@
+/**
+ * A claim may begin as a copy: of a snapshot, or of another claim's volume. Its provisioner looks first whether there is anything to copy.
+ *
+ * Upstream: github.com/kubernetes-csi/external-provisioner, pkg/controller/controller.go (getVolumeContentSource)
+ * Left out: sources in other namespaces; that a block device may not become a file system.
+ */
+import { keyFor } from '../../../api/object.ts'
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../api/types.generated.ts'
+import type { View } from '../../../client/controller.ts'
+import { amountOf } from '../../../machine/kubelet/amount.ts'
+import { CLAIMS, VOLUMES } from '../provisioning.ts'
+import { CONTENTS, SNAPSHOTS, type Snapshot, type SnapshotContent } from './objects.ts'
+
+/** What the driver calls that of which the new disk is a copy. */
+export interface Original {
+  readonly handle: string
+}
+
+const sizeOf = ({ spec }: PersistentVolumeClaim): number =>
+  amountOf(spec?.resources?.requests?.['storage'] as string | undefined)
+
+function handleOfSnapshot(
+  view: View,
+  claim: PersistentVolumeClaim,
+  { metadata, provisioner }: StorageClass,
+  name: string,
+) {
+  const snapshot = view.get<Snapshot>(SNAPSHOTS, keyFor(claim.metadata.namespace, name))
+  if (!snapshot)
+    return `error getting snapshot ${name} from api server: volumesnapshots.snapshot.storage.k8s.io "${name}" not found`
+  const { boundVolumeSnapshotContentName: bound, readyToUse, restoreSize } = snapshot.status ?? {}
+  if (bound === undefined) return `snapshot ${name} not bound`
+  const content = view.get<SnapshotContent>(CONTENTS, bound)
+  if (!content) return `error getting snapshotcontent ${bound} for snapshot ${name}`
+  if (content.spec.volumeSnapshotRef.uid !== snapshot.metadata.uid)
+    return `snapshotcontent ${bound} for snapshot ${name} is bound to a different snapshot`
+  if (content.spec.driver !== provisioner)
+    return `snapshotcontent ${bound} for snapshot ${name} is not handled by CSI driver of StorageClass ${metadata.name}`
+  if (!readyToUse) return `snapshot ${name} is not Ready`
+  const [wanted, least] = [sizeOf(claim), amountOf(restoreSize)]
+  if (wanted < least)
+    return `requested volume size ${wanted} is less than the size ${least} for the source snapshot ${name}`
+  return { handle: content.status?.snapshotHandle ?? '' }
+}
+
+function handleOfClaim(view: View, claim: PersistentVolumeClaim, name: string): Original | string {
+  const source = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(claim.metadata.namespace, name))
+  if (!source)
+    return `error getting PVC ${name} (namespace "${claim.metadata.namespace}") from api server: persistentvolumeclaims "${name}" not found`
+  const volume = view.get<PersistentVolume>(VOLUMES, source.spec?.volumeName ?? '')
+  if (source.status?.phase !== 'Bound' || !volume?.spec?.csi)
+    return `the PVC DataSource ${name} must have a status of Bound.  Got ${source.status?.phase}`
+  return { handle: volume.spec.csi.volumeHandle }
+}
+
+/** Undefined for a claim that begins empty, a text where nothing can be copied. */
+export function originalOf(
+  view: View,
+  claim: PersistentVolumeClaim,
+  storageClass: StorageClass,
+): Original | string | undefined {
+  const { kind, name = '' } = claim.spec?.dataSource ?? {}
+  if (kind === undefined) return undefined
+  const found =
+    kind === 'VolumeSnapshot' ? handleOfSnapshot(view, claim, storageClass, name) : handleOfClaim(view, claim, name)
+  return typeof found === 'string'
+    ? `error getting handle for DataSource Type ${kind} by Name ${name}: ${found}`
+    : found
+}

@@ -1,0 +1,64 @@
+/**
+ * The program beside a driver that has it take snapshots and throw them away: what is to be copied stands in a VolumeSnapshotContent, and what
+ * came of it is written there.
+ *
+ * Upstream: github.com/kubernetes-csi/external-snapshotter, pkg/sidecar-controller
+ * Left out: that it speaks for itself: here the snapshot controller does; the mark on a content while its snapshot is being taken; drivers
+ * that take longer to be ready than to copy.
+ */
+import { isDeleting } from '../../../api/object.ts'
+import type { PersistentVolume } from '../../../api/types.generated.ts'
+import type { Command, View } from '../../../client/controller.ts'
+import { amountOf } from '../../../machine/kubelet/amount.ts'
+import { EPOCH } from '../../../std/time.ts'
+import { patchStatus, update } from '../../ask.ts'
+import { oneStep, withoutFinalizer } from '../../steps.ts'
+import { CONTROLLER, inTwo, NAME } from '../disk-driver.ts'
+import { copyDisk, eraseDisk } from '../disks.ts'
+import { isRunning, LOOK_LATER, VOLUMES } from '../provisioning.ts'
+import { CONTENTS, type SnapshotContent } from './objects.ts'
+
+/** The snapshot behind it is to go, if the policy says so. */
+export const BEING_DELETED = 'snapshot.storage.kubernetes.io/volumesnapshot-being-deleted'
+
+export const HELD_CONTENT = 'snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection'
+
+const NANOSECONDS = 1_000_000
+
+const tell = (content: SnapshotContent, status: object): Command =>
+  patchStatus(CONTENTS, content, 'merge', { status } as never)
+
+function sizeOf(view: View, volumeHandle: string): number {
+  const volumes = view.list<PersistentVolume>(VOLUMES)
+  const volume = volumes.find(({ spec }) => spec?.csi?.driver === NAME && spec.csi.volumeHandle === volumeHandle)
+  return amountOf(volume?.spec?.capacity?.['storage'] as string | undefined)
+}
+
+function take(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
+  const { volumeHandle, snapshotHandle: known } = content.spec.source
+  const creationTime = (EPOCH + view.now) * NANOSECONDS
+  if (volumeHandle === undefined) return [tell(content, { snapshotHandle: known, creationTime, readyToUse: true })]
+  const snapshotHandle = `snap-${content.metadata.uid.slice(0, 8)}`
+  const status = { snapshotHandle, creationTime, readyToUse: true, restoreSize: sizeOf(view, volumeHandle) }
+  return inTwo(view, memory, 'copied', [copyDisk(NAME, volumeHandle, snapshotHandle)], [tell(content, status)])
+}
+
+/** Who keeps a snapshot has thrown away only what stands for it. */
+function throwAway(content: SnapshotContent): readonly Command[] {
+  if (content.metadata.annotations?.[BEING_DELETED] === undefined && content.spec.volumeSnapshotRef.uid) return []
+  const handle = content.spec.deletionPolicy === 'Delete' ? content.status?.snapshotHandle : undefined
+  if (handle !== undefined)
+    return oneStep(eraseDisk(NAME, handle)).concat(
+      tell(content, { snapshotHandle: null, creationTime: null, readyToUse: null, restoreSize: null }),
+    )
+  return content.metadata.finalizers?.includes(HELD_CONTENT)
+    ? [update(CONTENTS, withoutFinalizer(content, HELD_CONTENT))]
+    : []
+}
+
+export function takeSnapshot(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
+  if (content.spec.driver !== NAME) return []
+  if (!isRunning(view, CONTROLLER)) return [LOOK_LATER]
+  if (isDeleting(content)) return throwAway(content)
+  return content.status?.readyToUse ? [] : take(view, content, memory)
+}

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest'
+import type { KubeObject } from '../../api/object.ts'
+import { indexRules } from '../../apiserver/indexes.ts'
+import type { Command } from '../../client/controller.ts'
+import { viewOf } from '../../client/view.ts'
+import { emptyStore, put, type Store } from '../../etcd/store.ts'
+import { daemonSetController } from './controller.ts'
+
+const KEY = 'demo/agent'
+const at = { now: 0, draw: () => 0.5 }
+const labels = { app: 'agent' }
+
+const set = {
+  apiVersion: 'apps/v1',
+  kind: 'DaemonSet',
+  metadata: { name: 'agent', namespace: 'demo', uid: 'set', generation: 1 },
+  spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [] } } },
+}
+
+const write = (store: Store, resource: string, key: string, object: object): Store =>
+  put(store, indexRules, resource, key, object as KubeObject)[0]
+
+const look = (store: Store, memory?: unknown, heard = store): readonly Command[] =>
+  daemonSetController.reconcile(viewOf(store, at, heard), KEY, memory)
+
+/** Carries out the creations of a plan. */
+const created = (store: Store, plan: readonly Command[]): Store =>
+  plan.reduce((state, command, index) => {
+    if (command.do !== 'ask' || command.ask.verb !== 'create') return state
+    const body = command.ask.body as KubeObject
+    const metadata = { ...body.metadata, name: body.metadata.name ?? `agent-${index}`, uid: `made-${index}` }
+    return write(state, command.ask.resource, `demo/${metadata.name}`, { ...body, metadata })
+  }, store)
+
+const asked = (plan: readonly Command[]) => plan.flatMap((command) => (command.do === 'ask' ? [command.ask] : []))
+
+test('the status counts the Pods of which the news has come, and nothing else is done until all of it has', () => {
+  const start = write(write(emptyStore(), 'nodes', 'node', { metadata: { name: 'node' } }), 'daemonsets.apps', KEY, set)
+  const before = created(start, look(start))
+  const after = created(before, look(before))
+  const asks = asked(look(after, undefined, before))
+  expect(asks).toMatchObject([{ subresource: 'status', body: { status: { currentNumberScheduled: 0 } } }])
+  expect(asked(look(after))).toMatchObject([{ subresource: 'status', body: { status: { currentNumberScheduled: 1 } } }])
+})

@@ -1,0 +1,129 @@
+/**
+ * The Pod of a DaemonSet: made for one node by name, and willing to stay there through nearly everything that may be wrong with it.
+ *
+ * Upstream: pkg/controller/daemon/util/daemonset_util.go
+ */
+import { controllerReference } from '../../api/object.ts'
+import type {
+  Affinity,
+  DaemonSet,
+  Node,
+  NodeSelectorTerm,
+  Pod,
+  PodSpec,
+  Toleration,
+} from '../../api/types.generated.ts'
+import { nodeFacts } from '../../scheduler/node-facts.ts'
+import { wantsNode } from '../../scheduler/node-selecting.ts'
+import type { Pod as Incoming, Node as ScheduledNode, Taint } from '../../scheduler/objects.ts'
+import { hasUntolerated } from '../../scheduler/tolerating.ts'
+import { remembered } from '../../std/remembered.ts'
+import { HASH_LABEL } from './history.ts'
+
+const GENERATION_LABEL = 'pod-template-generation'
+const GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation'
+
+const despite = (trouble: string, effect: 'NoExecute' | 'NoSchedule'): Toleration => ({
+  key: `node.kubernetes.io/${trouble}`,
+  operator: 'Exists',
+  effect,
+})
+
+const DAEMON_TOLERATIONS: readonly Toleration[] = [
+  despite('not-ready', 'NoExecute'),
+  despite('unreachable', 'NoExecute'),
+  despite('disk-pressure', 'NoSchedule'),
+  despite('memory-pressure', 'NoSchedule'),
+  despite('pid-pressure', 'NoSchedule'),
+  despite('unschedulable', 'NoSchedule'),
+]
+
+const ON_HOST_NETWORK = despite('network-unavailable', 'NoSchedule')
+
+const isSame = (one: Toleration, other: Toleration): boolean =>
+  one.key === other.key &&
+  one.operator === other.operator &&
+  one.effect === other.effect &&
+  (one.value ?? '') === (other.value ?? '') &&
+  one.tolerationSeconds === other.tolerationSeconds
+
+const tolerationsOf = remembered((spec: PodSpec): readonly Toleration[] => {
+  const own = spec.tolerations ?? []
+  const needed = spec.hostNetwork ? [...DAEMON_TOLERATIONS, ON_HOST_NETWORK] : DAEMON_TOLERATIONS
+  return [...own, ...needed.filter((one) => !own.some((other) => isSame(one, other)))]
+})
+
+/** Names the node and keeps everything else that was preferred. What was required chose the node already. */
+function affinityFor(affinity: Affinity | undefined, node: string): Affinity {
+  const named: NodeSelectorTerm = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }
+  const required = { nodeSelectorTerms: [named] }
+  return {
+    ...affinity,
+    nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: required },
+  }
+}
+
+const generationOf = ({ metadata }: DaemonSet): string | undefined => metadata.annotations?.[GENERATION_ANNOTATION]
+
+export function daemonPod(set: DaemonSet, hash: string, node: string): Record<string, unknown> {
+  const { template } = set.spec
+  const generation = generationOf(set)
+  const labels = {
+    ...template.metadata?.labels,
+    ...(generation !== undefined && { [GENERATION_LABEL]: generation }),
+    [HASH_LABEL]: hash,
+  }
+  const spec = template.spec!
+  const { name: _templates, ...unnamed } = template.metadata ?? {}
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      ...unnamed,
+      generateName: `${set.metadata.name}-`,
+      namespace: set.metadata.namespace,
+      labels,
+      ownerReferences: [controllerReference(set)],
+    },
+    spec: { ...spec, affinity: affinityFor(spec.affinity, node), tolerations: tolerationsOf(spec) },
+  }
+}
+
+/** Whether a Pod is of the template as it is now. */
+export function isUpdated(set: DaemonSet, pod: Pod, hash: string): boolean {
+  const { labels = {} } = pod.metadata
+  const generation = generationOf(set)
+  return labels[HASH_LABEL] === hash || (generation !== undefined && labels[GENERATION_LABEL] === generation)
+}
+
+const namesIn = (terms: readonly NodeSelectorTerm[]): readonly string[] =>
+  terms.flatMap(({ matchFields = [] }) => matchFields.flatMap(({ values = [] }) => values))
+
+/** Where a Pod is, or for which node it was made. */
+export function targetOf({ spec }: Pod): string | undefined {
+  if (spec?.nodeName) return spec.nodeName
+  const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
+  return required && namesIn(required.nodeSelectorTerms)[0]
+}
+
+export interface Fitness {
+  /** A Pod shall be made if there is none. */
+  readonly start: boolean
+  /** A Pod that is there may stay. */
+  readonly stay: boolean
+}
+
+const UNFIT: Fitness = { start: false, stay: false }
+
+const isEvicting = ({ effect }: Taint): boolean => effect === 'NoExecute'
+
+/** Whether a DaemonSet wants this node, and whether the node's taints let it in. */
+export function fitness({ spec }: DaemonSet, node: Node): Fitness {
+  const pod = spec.template.spec!
+  const facts = nodeFacts(node as unknown as ScheduledNode)
+  if ((pod.nodeName && pod.nodeName !== node.metadata.name) || !wantsNode({ spec: pod } as unknown as Incoming, facts))
+    return UNFIT
+  const tolerations = tolerationsOf(pod) as Incoming['spec']['tolerations'] & object
+  if (!hasUntolerated(facts.taints, tolerations)) return { start: true, stay: true }
+  return { start: false, stay: !hasUntolerated(facts.taints.filter(isEvicting), tolerations) }
+}

@@ -1,0 +1,68 @@
+/**
+ * What a DaemonSet has been: a ControllerRevision for each template it ever had, numbered in the order in which they were wanted last. Going
+ * back to one gives it the highest number again.
+ *
+ * Upstream: pkg/controller/daemon/update.go (constructHistory, snapshot, cleanupHistory)
+ * Left out: joining two revisions of the same template, and labelling revisions that have none, which only older versions left behind.
+ */
+import { equalJson } from '../../api/equal.ts'
+import { keyFor } from '../../api/object.ts'
+import type { ControllerRevision, DaemonSet, Pod } from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { create, remove, update, updateStatus } from '../ask.ts'
+import { templateHash } from '../deployment/hash.ts'
+import { patchOf, REVISIONS, snapshotOf } from '../history/revision.ts'
+import { claim } from '../replicaset/claim.ts'
+
+export const HASH_LABEL = 'controller-revision-hash'
+
+export interface History {
+  readonly current: ControllerRevision | undefined
+  readonly old: readonly ControllerRevision[]
+  /** What must be written before the history is as it should be. */
+  readonly commands: readonly Command[]
+}
+
+/** Another template has the same hash: a count makes it another. */
+function countCollision(set: DaemonSet): Command {
+  const collisionCount = (set.status?.collisionCount ?? 0) + 1
+  return updateStatus('daemonsets.apps', { ...set, status: { ...set.status!, collisionCount } } as DaemonSet)
+}
+
+function snapshot(view: View, set: DaemonSet, revision: number): Command {
+  const { name, namespace } = set.metadata
+  const hash = templateHash(set.spec.template, set.status?.collisionCount)
+  if (view.get(REVISIONS, keyFor(namespace, `${name}-${hash}`))) return countCollision(set)
+  return create(REVISIONS, namespace, snapshotOf(set, HASH_LABEL, hash, revision))
+}
+
+export function historyOf(view: View, set: DaemonSet): History {
+  const claimed = claim<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
+  const wanted = patchOf(set)
+  const current = claimed.mine.find(({ data }) => equalJson(data, wanted))
+  const old = claimed.mine.filter((revision) => revision !== current)
+  const next = Math.max(0, ...old.map(({ revision }) => revision)) + 1
+  const commands: Command[] = [...claimed.commands]
+  if (!current) commands.push(snapshot(view, set, next))
+  else if (current.revision < next)
+    commands.push(update(REVISIONS, { ...current, revision: next } as ControllerRevision))
+  return { current, old, commands }
+}
+
+export const hashOf = ({ metadata }: ControllerRevision | Pod): string | undefined => metadata.labels?.[HASH_LABEL]
+
+/** Forgets the oldest revisions that no Pod lives by, down to as many as shall be kept. */
+export function forgetOld(
+  set: DaemonSet,
+  old: readonly ControllerRevision[],
+  pods: readonly Pod[],
+): readonly Command[] {
+  const tooMany = old.length - (set.spec.revisionHistoryLimit ?? 10)
+  if (tooMany <= 0) return []
+  const lived = new Set(pods.map(hashOf))
+  return [...old]
+    .sort((a, b) => a.revision - b.revision)
+    .filter((revision) => !lived.has(hashOf(revision)))
+    .slice(0, tooMany)
+    .map((revision) => remove(REVISIONS, revision))
+}

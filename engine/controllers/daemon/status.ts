@@ -1,0 +1,78 @@
+/**
+ * What a DaemonSet says about itself: on how many nodes it should run, and how far it is.
+ *
+ * Upstream: pkg/controller/daemon/daemon_controller.go (updateDaemonSetStatus)
+ */
+import type { DaemonSet, DaemonSetStatus, Pod } from '../../api/types.generated.ts'
+import type { Command } from '../../client/controller.ts'
+import { availableIn, isPodReady, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import type { Millis } from '../../std/time.ts'
+import { updateStatus } from '../ask.ts'
+import type { Situation } from './controller.ts'
+import { isUpdated } from './daemon-pod.ts'
+import { byAge, isAvailable } from './node-places.ts'
+
+/** On each node the oldest Pod counts. */
+const oldest = (pods: readonly Pod[]): Pod | undefined => [...pods].sort(byAge)[0]
+
+const count = <T>(list: readonly T[], holds: (item: T) => boolean): number => list.filter(holds).length
+
+const above = (name: keyof DaemonSetStatus, value: number): object => (value > 0 ? { [name]: value } : {})
+
+function statusOf(situation: Situation, observedGeneration: number): DaemonSetStatus {
+  const { set, places, hash } = situation
+  const wanted = places.filter(({ fit }) => fit.start)
+  const pods = wanted.flatMap((place) => oldest(place.pods) ?? [])
+  const available = count(pods, (pod) => isAvailable(situation, pod))
+  return {
+    currentNumberScheduled: pods.length,
+    numberMisscheduled: count(places, ({ fit, pods: here }) => !fit.start && here.length > 0),
+    desiredNumberScheduled: wanted.length,
+    numberReady: count(pods, (pod) => isPodReady(pod as unknown as PodState)),
+    observedGeneration,
+    ...above(
+      'updatedNumberScheduled',
+      count(pods, (pod) => isUpdated(set, pod, hash)),
+    ),
+    ...above('numberAvailable', available),
+    ...above('numberUnavailable', wanted.length - available),
+    ...(set.status?.collisionCount !== undefined && { collisionCount: set.status.collisionCount }),
+  }
+}
+
+const COUNTS = [
+  'currentNumberScheduled',
+  'numberMisscheduled',
+  'desiredNumberScheduled',
+  'numberReady',
+  'observedGeneration',
+  'updatedNumberScheduled',
+  'numberAvailable',
+  'numberUnavailable',
+] as const
+
+const isSame = (one: DaemonSetStatus, other: DaemonSetStatus | undefined): boolean =>
+  COUNTS.every((name) => (one[name] ?? 0) === (other?.[name] ?? 0))
+
+/** How long until the next ready Pod counts as available. */
+function nextAvailability({ set, view, places }: Situation): Millis | undefined {
+  const { minReadySeconds = 0 } = set.spec
+  const waits = places
+    .flatMap(({ pods }) => pods.map((pod) => availableIn(pod as unknown as PodState, minReadySeconds, view.now) ?? 0))
+    .filter((wait) => wait > 0)
+  return waits.length > 0 ? Math.min(...waits) : undefined
+}
+
+/** Writes the status if it has changed, and looks again when time alone will change it. */
+export function report(
+  situation: Situation,
+  observedGeneration = situation.set.metadata.generation,
+): readonly Command[] {
+  const { set } = situation
+  const status = statusOf(situation, observedGeneration ?? 0)
+  const after = nextAvailability(situation)
+  const later: readonly Command[] = after === undefined ? [] : [{ do: 'lookAgain', after }]
+  return isSame(status, set.status)
+    ? later
+    : [updateStatus('daemonsets.apps', { ...set, status } as DaemonSet), ...later]
+}

@@ -1,0 +1,61 @@
+/**
+ * The conditions of a Deployment and their two clocks: a change of reason moves `lastUpdateTime`, only a change of status moves
+ * `lastTransitionTime`, and the same reason again moves nothing.
+ *
+ * Upstream: pkg/controller/deployment/util/deployment_util.go
+ */
+import { type Millis, timestamp } from '../../std/time.ts'
+import type { DeploymentCondition, DeploymentStatus } from './deployment.ts'
+
+export type ConditionType = 'Available' | 'Progressing' | 'ReplicaFailure'
+
+export const findCondition = ({ conditions }: DeploymentStatus, type: ConditionType): DeploymentCondition | undefined =>
+  conditions?.find((condition) => condition.type === type)
+
+export function newCondition(
+  type: ConditionType,
+  status: 'True' | 'False' | 'Unknown',
+  reason: string,
+  message: string,
+  now: Millis,
+): DeploymentCondition {
+  const time = timestamp(now)
+  return { type, status, lastUpdateTime: time, lastTransitionTime: time, reason, message }
+}
+
+export function withoutCondition(status: DeploymentStatus, type: ConditionType): DeploymentStatus {
+  if (!findCondition(status, type)) return status
+  const conditions = status.conditions!.filter((condition) => condition.type !== type)
+  const { conditions: _, ...rest } = status
+  return conditions.length > 0 ? { ...rest, conditions } : rest
+}
+
+const NO_CONDITIONS: readonly DeploymentCondition[] = []
+
+/** The condition stands at the end, in place of what was said before. */
+export function putLast(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
+  const others = (status.conditions ?? NO_CONDITIONS).filter(({ type }) => type !== condition.type)
+  return { ...status, conditions: [...others, condition] }
+}
+
+/** The very same status, unless the condition says something new. */
+export function withCondition(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
+  const current = findCondition(status, condition.type as ConditionType)
+  if (current?.status !== condition.status) return putLast(status, condition)
+  if (current.reason === condition.reason) return status
+  return putLast(status, { ...condition, lastTransitionTime: current.lastTransitionTime })
+}
+
+/** The same for a condition that begins now, and mostly was told long ago. */
+export function telling(
+  status: DeploymentStatus,
+  type: ConditionType,
+  outcome: 'True' | 'False' | 'Unknown',
+  reason: string,
+  message: string,
+  now: Millis,
+): DeploymentStatus {
+  const current = findCondition(status, type)
+  if (current?.status === outcome && current.reason === reason) return status
+  return withCondition(status, newCondition(type, outcome, reason, message, now))
+}

@@ -1,0 +1,97 @@
+/**
+ * How Go names a Pod template and everything inside it: for each struct its fields in order, with their Go names and types. All of it
+ * follows from the schema but for some names. The hash in a ReplicaSet's name is taken over a print-out of exactly this.
+ *
+ * Upstream: staging/src/k8s.io/api/core/v1/types.go, staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/types.go (v1.36.3)
+ */
+import type { Field, FieldType, Scalar } from '../../api/schema.ts'
+import { isCommonType, typeOf } from '../../api/schema-table.ts'
+
+export interface GoField {
+  readonly name: string
+  /** Empty for an embedded struct, whose fields stand in the JSON of the one around it. */
+  readonly json: string
+  readonly type: string
+}
+
+/** What Go writes in capitals at the beginning of a name. */
+const CAPITALS =
+  /^(api|aws|csi|dns|fc|fs|gce|gmsa|grpc|http|ip|iqn|iscsi|nfs|os|pd|rbd|se|ssl|tcp|tty|uid)(?=[A-Z]|$)|^./
+
+/** Names that do not follow from those in JSON; of one struct alone where it stands before the name. */
+const GO_NAMES: Readonly<Record<string, string>> = {
+  cephfs: 'CephFS',
+  chapAuthDiscovery: 'DiscoveryCHAPAuth',
+  chapAuthSession: 'SessionCHAPAuth',
+  diskURI: 'DataDiskURI',
+  endpoints: 'EndpointsName',
+  metadata: 'ObjectMeta',
+  'RBDVolumeSource.image': 'RBDImage',
+  'RBDVolumeSource.monitors': 'CephMonitors',
+  'RBDVolumeSource.pool': 'RBDPool',
+  'RBDVolumeSource.user': 'RadosUser',
+  pdID: 'PdID',
+  serviceAccount: 'DeprecatedServiceAccount',
+  storageos: 'StorageOS',
+  wwids: 'WWIDs',
+}
+
+const goName = (struct: string, json: string): string =>
+  GO_NAMES[`${struct}.${json}`] ?? GO_NAMES[json] ?? json.replace(CAPITALS, (start) => start.toUpperCase())
+
+const SCALARS: Readonly<Partial<Record<Scalar, string>>> = {
+  boolean: 'bool',
+  quantity: 'resource.Quantity',
+  time: 'v1.Time',
+  intOrString: 'intstr.IntOrString',
+}
+
+function typeName(is: FieldType): string {
+  if ('type' in is) return `v1.${typeOf(is.type).goName}`
+  if (is.go !== undefined) return is.go
+  if ('list' in is) return `[]${typeName(is.list)}`
+  if ('map' in is) return `map[string]${typeName(is.map)}`
+  return SCALARS[is.scalar] ?? is.scalar
+}
+
+const readsItself = (is: FieldType): boolean =>
+  'type' in is || ('scalar' in is && /quantity|time|intOrString/.test(is.scalar))
+
+/** The one time that is not behind a pointer. */
+const CREATED = 'creationTimestamp'
+
+function fieldFrom(struct: string, json: string, { is, presence }: Field): GoField {
+  const isPointer = presence === undefined ? readsItself(is) && json !== CREATED : presence !== 'always'
+  return { name: goName(struct, json), json, type: (isPointer ? '*' : '') + typeName(is) }
+}
+
+const structs = new Map<string, readonly GoField[]>()
+
+/** Embedded structs are found on the way: their fields stand in the schema among those of the struct around them. */
+function readStruct(struct: string, fields: Readonly<Record<string, Field>>): readonly GoField[] {
+  const own: GoField[] = []
+  const embedded = new Map<string, GoField[]>()
+  for (const [json, field] of Object.entries(fields)) {
+    const { embedded: name } = field
+    if (name !== undefined && !embedded.has(name)) {
+      embedded.set(name, [])
+      own.push({ name, json: '', type: `v1.${name}` })
+    }
+    const among = name === undefined ? own : embedded.get(name)!
+    among.push(fieldFrom(name ?? struct, json, field))
+  }
+  for (const [name, inner] of embedded) structs.set(`v1.${name}`, inner)
+  return own
+}
+
+/** The fields of `v1.PodSpec`; undefined when the type is no struct. */
+export function fieldsOf(type: string): readonly GoField[] | undefined {
+  const known = structs.get(type)
+  if (known) return known
+  const struct = type.slice(type.indexOf('.') + 1)
+  const name = [`core.v1.${struct}`, `meta.v1.${struct}`].find(isCommonType)
+  if (name === undefined) return undefined
+  const fields = readStruct(struct, typeOf(name).fields)
+  structs.set(type, fields)
+  return fields
+}

@@ -1,0 +1,156 @@
+/**
+ * The hash in a ReplicaSet's name (`web-7b9f957f94`) and in the `pod-template-hash` label of its Pods. It is what keeps the Pods of two
+ * revisions apart, so it must be the same every time for the same template: FNV-1a over the template as Go prints it.
+ *
+ * Upstream: pkg/controller/controller_utils.go (ComputeHash), pkg/util/hash, the %#v printing of go-spew
+ * Left out: quantities of more than about fifteen digits, which Go keeps in another form; their hash differs from upstream's.
+ */
+import { forgetful, rememberedByText } from '../../std/remembered.ts'
+import { fieldsOf, type GoField } from './go-structs.ts'
+
+type Json = { readonly [field: string]: unknown }
+
+const ZEROS: Readonly<Record<string, string>> = { bool: 'false', int: '0', int32: '0', int64: '0' }
+
+const NO_TIME = '{Time:(time.Time){wall:(uint64)0 ext:(int64)0 loc:(*time.Location)<nil>}}'
+
+const BINARY = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei']
+const DECIMAL: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, '': 0, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 }
+
+const goQuantity = (value: bigint, scale: number, text: string, format: string): string =>
+  `{i:(resource.int64Amount){value:(int64)${value} scale:(resource.Scale)${scale}} ` +
+  `d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string)${text} Format:(resource.Format)${format}}`
+
+/** Go keeps the text beside the number only where it is plain that the text is the shortest. */
+function printQuantity(value: unknown): string {
+  const text = String(value)
+  const [, digits = '0', suffix = ''] = /^([+-]?\d+)([a-zA-Z]*)$/.exec(text) ?? []
+  const power = BINARY.indexOf(suffix)
+  const number = BigInt(digits)
+  if (text === '0') return goQuantity(0n, 0, '0', 'DecimalSI')
+  if (power > 0) return goQuantity(number << BigInt(10 * power), 0, number & 7n ? text : '', 'BinarySI')
+  const exponent = /^[eE](-?\d+)$/.exec(suffix)
+  const scale = exponent ? Number(exponent[1]) : (DECIMAL[suffix] ?? 0)
+  const kept = scale % 3 === 0 && !digits.endsWith('000')
+  return goQuantity(number, scale, kept ? text : '', exponent ? 'DecimalExponent' : 'DecimalSI')
+}
+
+const printIntOrString = (value: unknown): string =>
+  typeof value === 'string'
+    ? `{Type:(intstr.Type)1 IntVal:(int32)0 StrVal:(string)${value}}`
+    : `{Type:(intstr.Type)0 IntVal:(int32)${value ?? 0} StrVal:(string)}`
+
+function printMap(value: Json | undefined, element: string): string {
+  const keys = Object.keys(value ?? {}).sort()
+  return keys.length === 0 ? '<nil>' : `map[${keys.map((key) => `${key}:${print(element, value![key])}`).join(' ')}]`
+}
+
+const printList = (value: readonly unknown[] | undefined, element: string): string =>
+  value?.length ? `[${value.map((item) => print(element, item)).join(' ')}]` : '<nil>'
+
+/** A field, and where its value stands in the print-out of a struct that has nothing in it. */
+interface Place {
+  readonly json: string
+  readonly type: string
+  readonly start: number
+  readonly end: number
+}
+
+/** Of the many fields of a Pod hardly any is there: a struct is printed as an empty one, with what it has put into its place. */
+function printerOfStruct(fields: readonly GoField[]): (value: Json) => string {
+  let empty = '{'
+  const places = fields.map(({ name, json, type }, i): Place => {
+    empty += `${i > 0 ? ' ' : ''}${name}:(${type})`
+    const start = empty.length
+    const isPointer = type.startsWith('*')
+    empty += isPointer ? '<nil>' : print(type, undefined)
+    return { json, type: isPointer ? type.slice(1) : type, start, end: empty.length }
+  })
+  empty += '}'
+  return (struct) => {
+    let [text, done] = ['', 0]
+    for (const { json, type, start, end } of places) {
+      const value = json ? struct[json] : struct
+      if (value === undefined || value === null) continue
+      text += empty.slice(done, start) + print(type, value)
+      done = end
+    }
+    return text + empty.slice(done)
+  }
+}
+
+type Print = (value: unknown) => string
+
+const SPECIAL: Readonly<Record<string, Print>> = {
+  'v1.Time': () => NO_TIME,
+  'resource.Quantity': printQuantity,
+  'intstr.IntOrString': printIntOrString,
+  'v1.ResourceList': (value) => printMap(value as Json | undefined, 'resource.Quantity'),
+}
+
+/** How values of a type are printed is worked out once. */
+const printerOf = rememberedByText((type): Print => {
+  if (type.startsWith('[]')) return (value) => printList(value as readonly unknown[] | undefined, type.slice(2))
+  if (type.startsWith('map[')) return (value) => printMap(value as Json | undefined, type.slice(type.indexOf(']') + 1))
+  const fields = SPECIAL[type] ? undefined : fieldsOf(type)
+  const printStruct = fields && printerOfStruct(fields)
+  if (printStruct) return (value) => printStruct((value as Json | undefined) ?? {})
+  return SPECIAL[type] ?? ((value) => String(value ?? ZEROS[type] ?? ''))
+})
+
+/** The value alone: Go does not repeat the type of what stands in a list, in a map or behind a pointer. */
+const print = (type: string, value: unknown): string => printerOf(type)(value)
+
+const FNV_OFFSET = 0x811c9dc5
+const FNV_PRIME = 0x01000193
+
+const mix = (hash: number, byte: number): number => Math.imul(hash ^ byte, FNV_PRIME)
+
+/** A character beyond ASCII, in UTF-8. */
+function mixCharacter(hash: number, code: number): number {
+  if (code < 0x800) return mix(mix(hash, 0xc0 | (code >> 6)), 0x80 | (code & 0x3f))
+  const low = (rest: number) => mix(mix(rest, 0x80 | ((code >> 6) & 0x3f)), 0x80 | (code & 0x3f))
+  if (code < 0x10000) return low(mix(hash, 0xe0 | (code >> 12)))
+  return low(mix(mix(hash, 0xf0 | (code >> 18)), 0x80 | ((code >> 12) & 0x3f)))
+}
+
+/** FNV-1a of the text's UTF-8 bytes. */
+function mixText(hash: number, text: string): number {
+  for (let i = 0; i < text.length; i++) {
+    const unit = text.charCodeAt(i)
+    const code = unit < 0x80 ? unit : text.codePointAt(i)!
+    if (code > 0xffff) i++
+    hash = code < 0x80 ? mix(hash, code) : mixCharacter(hash, code)
+  }
+  return hash
+}
+
+/** Little-endian in eight bytes, of which upstream fills four. */
+function mixCount(hash: number, count: number): number {
+  for (let shift = 0; shift < 32; shift += 8) hash = mix(hash, (count >>> shift) & 0xff)
+  for (let i = 0; i < 4; i++) hash = mix(hash, 0)
+  return hash
+}
+
+const SAFE_LETTERS = 'bcdfghjklmnpqrstvwxz2456789'
+
+/** Digits as letters that cannot spell a word. Upstream: apimachinery util/rand SafeEncodeString. */
+export const safeEncoded = (text: string): string =>
+  Array.from(text, (character) => SAFE_LETTERS[character.charCodeAt(0) % SAFE_LETTERS.length]).join('')
+
+const hashes = forgetful<object, number>()
+
+function templateSum(template: object): number {
+  let sum = hashes.get(template)
+  if (sum === undefined) {
+    sum = mixText(FNV_OFFSET, `(v1.PodTemplateSpec)${print('v1.PodTemplateSpec', template)}`)
+    hashes.set(template, sum)
+  }
+  return sum
+}
+
+/** `7b9f957f94`: the template's hash; a collision count, if there is one, gives another. */
+export function templateHash(template: object, collisionCount: number | undefined): string {
+  const sum = templateSum(template)
+  return safeEncoded(String((collisionCount === undefined ? sum : mixCount(sum, collisionCount)) >>> 0))
+}

@@ -1,0 +1,188 @@
+/**
+ * What a Deployment says of itself: counts over its ReplicaSets, whether enough Pods are available, and whether its roll goes forward,
+ * is done, or has taken longer than it may.
+ *
+ * Upstream: pkg/controller/deployment/{sync,progress}.go
+ */
+import { instantOf, type Millis, seconds } from '../../std/time.ts'
+import type { ReplicaSet } from '../replicaset/replicaset.ts'
+import { findCondition, newCondition, putLast, telling, withCondition, withoutCondition } from './conditions.ts'
+import {
+  type Deployment,
+  type DeploymentCondition,
+  type DeploymentStatus,
+  hasDeadline,
+  minAvailable,
+} from './deployment.ts'
+
+const PROGRESS_DONE = 'NewReplicaSetAvailable'
+export const TIMED_OUT = 'ProgressDeadlineExceeded'
+
+/** What the ReplicaSets say of their Pods, together. */
+interface Counts {
+  readonly observedGeneration: number
+  readonly replicas: number
+  readonly updatedReplicas: number
+  readonly readyReplicas: number
+  readonly availableReplicas: number
+  readonly unavailableReplicas: number
+  /** Undefined where one of them was looked at and says nothing of it. */
+  readonly terminatingReplicas: number | undefined
+}
+
+function counted(deployment: Deployment, all: readonly ReplicaSet[], current: ReplicaSet | undefined): Counts {
+  let [replicas, ready, available, wanted, terminating] = [0, 0, 0, 0, 0]
+  let isSpoilt = false
+  for (const { spec, status } of all) {
+    replicas += status.replicas
+    ready += status.readyReplicas ?? 0
+    available += status.availableReplicas ?? 0
+    wanted += spec.replicas
+    terminating += status.terminatingReplicas ?? 0
+    if (status.terminatingReplicas === undefined && status.observedGeneration) isSpoilt = true
+  }
+  return {
+    observedGeneration: deployment.metadata.generation ?? 0,
+    replicas,
+    updatedReplicas: current?.status.replicas ?? 0,
+    readyReplicas: ready,
+    availableReplicas: available,
+    unavailableReplicas: Math.max(0, wanted - available),
+    terminatingReplicas: isSpoilt ? undefined : terminating,
+  }
+}
+
+const isTold = (counts: Counts, status: DeploymentStatus): boolean =>
+  counts.replicas === (status.replicas ?? 0) &&
+  counts.updatedReplicas === (status.updatedReplicas ?? 0) &&
+  counts.readyReplicas === (status.readyReplicas ?? 0) &&
+  counts.availableReplicas === (status.availableReplicas ?? 0) &&
+  counts.unavailableReplicas === (status.unavailableReplicas ?? 0) &&
+  counts.terminatingReplicas === status.terminatingReplicas &&
+  counts.observedGeneration === (status.observedGeneration ?? 0)
+
+/** Counts that are zero are left out, as the API leaves them out. */
+function withCounts({ collisionCount, conditions }: DeploymentStatus, counts: Counts): DeploymentStatus {
+  const status: { -readonly [Field in keyof DeploymentStatus]: DeploymentStatus[Field] } = {}
+  if (counts.observedGeneration > 0) status.observedGeneration = counts.observedGeneration
+  if (counts.replicas > 0) status.replicas = counts.replicas
+  if (counts.updatedReplicas > 0) status.updatedReplicas = counts.updatedReplicas
+  if (counts.readyReplicas > 0) status.readyReplicas = counts.readyReplicas
+  if (counts.availableReplicas > 0) status.availableReplicas = counts.availableReplicas
+  if (counts.unavailableReplicas > 0) status.unavailableReplicas = counts.unavailableReplicas
+  if (counts.terminatingReplicas !== undefined) status.terminatingReplicas = counts.terminatingReplicas
+  if (collisionCount !== undefined) status.collisionCount = collisionCount
+  if (conditions?.length) status.conditions = conditions
+  return status
+}
+
+/** The counts and Available; the other conditions as they were. The very same status where it has nothing new to say. */
+export function countedStatus(
+  deployment: Deployment,
+  all: readonly ReplicaSet[],
+  current: ReplicaSet | undefined,
+  now: Millis,
+): DeploymentStatus {
+  const counts = counted(deployment, all, current)
+  const status = isTold(counts, deployment.status) ? deployment.status : withCounts(deployment.status, counts)
+  return counts.availableReplicas >= minAvailable(deployment)
+    ? telling(status, 'Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.', now)
+    : telling(
+        status,
+        'Available',
+        'False',
+        'MinimumReplicasUnavailable',
+        'Deployment does not have minimum availability.',
+        now,
+      )
+}
+
+/** Every Pod is of the new template and available, and there is none too many. */
+export const isComplete = ({ spec, metadata }: Deployment, status: DeploymentStatus): boolean =>
+  (status.updatedReplicas ?? 0) === spec.replicas &&
+  (status.replicas ?? 0) === spec.replicas &&
+  (status.availableReplicas ?? 0) === spec.replicas &&
+  (status.observedGeneration ?? 0) >= (metadata.generation ?? 0)
+
+const outdated = ({ replicas = 0, updatedReplicas = 0 }: DeploymentStatus): number => replicas - updatedReplicas
+
+const goesForward = ({ status: old }: Deployment, status: DeploymentStatus): boolean =>
+  (status.updatedReplicas ?? 0) > (old.updatedReplicas ?? 0) ||
+  outdated(status) < outdated(old) ||
+  (status.readyReplicas ?? 0) > (old.readyReplicas ?? 0) ||
+  (status.availableReplicas ?? 0) > (old.availableReplicas ?? 0)
+
+const deadlineOf = ({ spec }: Deployment, condition: DeploymentCondition): Millis =>
+  (instantOf(condition.lastUpdateTime) ?? 0) + seconds(spec.progressDeadlineSeconds ?? 0)
+
+function hasTimedOut(deployment: Deployment, status: DeploymentStatus, now: Millis): boolean {
+  const progressing = findCondition(status, 'Progressing')
+  if (!progressing || progressing.reason === PROGRESS_DONE) return false
+  return progressing.reason === TIMED_OUT || deadlineOf(deployment, progressing) < now
+}
+
+/** Progress is told anew each time: the same reason again moves `lastUpdateTime`, which puts the deadline off. */
+function withProgress(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
+  const current = findCondition(status, 'Progressing')
+  return putLast(
+    status,
+    current?.status === 'True' ? { ...condition, lastTransitionTime: current.lastTransitionTime } : condition,
+  )
+}
+
+function withRollout(
+  deployment: Deployment,
+  status: DeploymentStatus,
+  current: ReplicaSet | undefined,
+  now: Millis,
+): DeploymentStatus {
+  const told = (outcome: 'True' | 'False', reason: string, text: string) => {
+    const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`
+    return newCondition('Progressing', outcome, reason, `${subject} ${text}`, now)
+  }
+  if (isComplete(deployment, status))
+    return withCondition(status, told('True', PROGRESS_DONE, 'has successfully progressed.'))
+  if (goesForward(deployment, status)) return withProgress(status, told('True', 'ReplicaSetUpdated', 'is progressing.'))
+  if (hasTimedOut(deployment, status, now))
+    return withCondition(status, told('False', TIMED_OUT, 'has timed out progressing.'))
+  return status
+}
+
+/** Nobody asks any more whether a roll that is done goes forward. */
+const isSettled = (deployment: Deployment, status: DeploymentStatus): boolean =>
+  (status.replicas ?? 0) === (status.updatedReplicas ?? 0) &&
+  findCondition(deployment.status, 'Progressing')?.reason === PROGRESS_DONE
+
+const failureOf = ({ status }: ReplicaSet) => status.conditions?.find(({ type }) => type === 'ReplicaFailure')
+
+/** The new ReplicaSet's failure to make Pods, or else that of an older one. */
+function replicaFailure(all: readonly ReplicaSet[], current: ReplicaSet | undefined): DeploymentCondition | undefined {
+  let told = current && failureOf(current)
+  for (const one of all) told ??= failureOf(one)
+  if (!told) return undefined
+  const time = told.lastTransitionTime ?? ''
+  const { status, reason = '', message = '' } = told
+  return { type: 'ReplicaFailure', status, lastUpdateTime: time, lastTransitionTime: time, reason, message }
+}
+
+/** The status of a Deployment whose roll is being watched. */
+export function rolloutStatus(
+  deployment: Deployment,
+  all: readonly ReplicaSet[],
+  current: ReplicaSet | undefined,
+  now: Millis,
+): DeploymentStatus {
+  let status = countedStatus(deployment, all, current, now)
+  if (!hasDeadline(deployment)) status = withoutCondition(status, 'Progressing')
+  else if (!isSettled(deployment, status)) status = withRollout(deployment, status, current, now)
+  const failure = replicaFailure(all, current)
+  return failure ? withCondition(status, failure) : withoutCondition(status, 'ReplicaFailure')
+}
+
+/** How long until the deadline may have passed; undefined when nobody waits for it. */
+export function deadlineIn(deployment: Deployment, status: DeploymentStatus, now: Millis): Millis | undefined {
+  const progressing = findCondition(status, 'Progressing')
+  if (!hasDeadline(deployment) || !progressing) return undefined
+  if (isComplete(deployment, status) || progressing.reason === TIMED_OUT) return undefined
+  return Math.max(deadlineOf(deployment, progressing) - now, 0) + seconds(1)
+}

@@ -1,0 +1,146 @@
+/**
+ * Counts, for each budget, how many of its Pods may go now. Who drains a node asks for that number, one Pod after the other.
+ *
+ * Upstream: pkg/controller/disruption/disruption.go
+ * Left out: taking the condition DisruptionTarget back from Pods that nobody deleted after all.
+ */
+import { equalJson } from '../../api/equal.ts'
+import { goSelector } from '../../api/go-selector.ts'
+import { isDeleting, type Key, type KubeObject, keyOf } from '../../api/object.ts'
+import { matchesSelector } from '../../api/selector.ts'
+import type { Pod, PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../api/types.generated.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { isPodReady, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { withAllowance } from '../../kinds/policy/poddisruptionbudget/allowance.ts'
+import { instantOf, type Millis, minutes } from '../../std/time.ts'
+import { record, updateStatus } from '../ask.ts'
+import { labelled } from '../replicaset/claim.ts'
+import { expectedOf } from './expected.ts'
+
+const BUDGETS = 'poddisruptionbudgets.policy'
+
+/** A Pod that was let go counts as gone for this long, whether it is or not. */
+const DELETION_TIMEOUT = minutes(2)
+
+const podsOf = (view: View, { metadata, spec }: PodDisruptionBudget): readonly Pod[] =>
+  spec.selector
+    ? labelled<Pod>(view, 'pods', metadata.namespace ?? '', spec.selector).filter((pod) =>
+        matchesSelector(spec.selector!, pod.metadata.labels),
+      )
+    : []
+
+interface Leaving {
+  readonly pods: Readonly<Record<string, string>>
+  readonly commands: readonly Command[]
+}
+
+/** Who was let go and is still there: those count as gone until their time is up. */
+function leavingOf({ now }: View, { metadata, status }: PodDisruptionBudget, pods: readonly Pod[]): Leaving {
+  const leaving: Record<string, string> = {}
+  const commands: Command[] = []
+  let next: Millis = Number.POSITIVE_INFINITY
+  for (const pod of pods) {
+    const since = status?.disruptedPods?.[pod.metadata.name]
+    if (since === undefined || isDeleting(pod)) continue
+    const left = instantOf(since)! + DELETION_TIMEOUT - now
+    const told = `Pod was expected by PDB ${metadata.namespace}/${metadata.name} to be deleted but it wasn't`
+    if (left <= 0) commands.push(record(pod, 'Warning', 'NotDeleted', told))
+    else leaving[pod.metadata.name] = since
+    if (left > 0) next = Math.min(next, left)
+  }
+  const later: readonly Command[] = Number.isFinite(next) ? [{ do: 'lookAgain', after: next }] : []
+  return { pods: leaving, commands: [...commands, ...later] }
+}
+
+const isWell = (pod: Pod, leaving: Leaving): boolean =>
+  !isDeleting(pod) && !(pod.metadata.name in leaving.pods) && isPodReady(pod as unknown as PodState)
+
+function write(view: View, budget: PodDisruptionBudget, counted: PodDisruptionBudgetStatus, failure?: string) {
+  const status = withAllowance(budget, counted, view.now, failure)
+  return equalJson(status, budget.status) ? [] : [updateStatus(BUDGETS, { ...budget, status } as PodDisruptionBudget)]
+}
+
+/** What cannot be counted allows nothing. */
+const giveUp = (view: View, budget: PodDisruptionBudget, why: string): readonly Command[] => [
+  record(
+    budget,
+    'Warning',
+    'CalculateExpectedPodCountFailed',
+    `Failed to calculate the number of expected pods: ${why}`,
+  ),
+  ...write(view, budget, { ...budget.status, disruptionsAllowed: 0 }, why),
+  { do: 'retry' },
+]
+
+function unmanagedNote(budget: PodDisruptionBudget): Command {
+  const told = `Pods selected by this PodDisruptionBudget (selector: ${goSelector(budget.spec.selector!)}) were found to be unmanaged.`
+  const meaning =
+    'As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior.'
+  const remedy = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.'
+  return record(budget, 'Warning', 'UnmanagedPods', `${told} ${meaning} ${remedy}`)
+}
+
+function count(view: View, budget: PodDisruptionBudget): readonly Command[] {
+  const pods = podsOf(view, budget)
+  const none = pods.length === 0 ? [record(budget, 'Normal', 'NoPods', 'No matching pods found')] : []
+  const expected = expectedOf(view, budget, pods)
+  if (typeof expected === 'string') return [...none, ...giveUp(view, budget, expected)]
+  const leaving = leavingOf(view, budget, pods)
+  const currentHealthy = pods.filter((pod) => isWell(pod, leaving)).length
+  const { disruptedPods: _, ...before } = budget.status ?? {}
+  const status: PodDisruptionBudgetStatus = {
+    ...before,
+    ...(Object.keys(leaving.pods).length > 0 && { disruptedPods: leaving.pods }),
+    observedGeneration: budget.metadata.generation ?? 0,
+    disruptionsAllowed: expected.pods > 0 ? Math.max(0, currentHealthy - expected.healthy) : 0,
+    currentHealthy,
+    desiredHealthy: expected.healthy,
+    expectedPods: expected.pods,
+  }
+  const unmanaged = expected.unmanaged.length > 0 ? [unmanagedNote(budget)] : []
+  return [...none, ...unmanaged, ...leaving.commands, ...write(view, budget, status)]
+}
+
+// ---- when to look ----
+
+const budgetsFor = (view: View, { metadata }: KubeObject): readonly PodDisruptionBudget[] =>
+  view
+    .list<PodDisruptionBudget>(BUDGETS, metadata.namespace)
+    .filter(({ spec }) => matchesSelector(spec.selector, metadata.labels))
+
+/** Before a Pod's key: it has more than one budget, which somebody should be told. */
+const TORN = 'pod '
+
+/** Of several budgets only the first hears of a Pod. */
+function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
+  const pod = (after ?? before)!
+  const [first, ...others] = budgetsFor(view, pod)
+  if (!first) return []
+  return others.length > 0 && after ? [`${TORN}${keyOf(pod)}`, keyOf(first)] : [keyOf(first)]
+}
+
+function tellTorn(view: View, key: Key): readonly Command[] {
+  const pod = view.get<Pod>('pods', key)
+  const [first, second] = pod ? budgetsFor(view, pod) : []
+  if (!pod || !first || !second) return []
+  const { namespace, name } = pod.metadata
+  const told = `Pod "${namespace}"/"${name}" matches multiple PodDisruptionBudgets.  Chose "${first.metadata.name}" arbitrarily.`
+  return [record(pod, 'Warning', 'MultiplePodDisruptionBudgets', told)]
+}
+
+function reconcile(view: View, key: Key): readonly Command[] {
+  if (key.startsWith(TORN)) return tellTorn(view, key.slice(TORN.length))
+  const budget = view.get<PodDisruptionBudget>(BUDGETS, key)
+  return budget ? count(view, budget) : []
+}
+
+export const disruptionController: Controller = {
+  name: 'disruption-controller',
+  eventSource: 'controllermanager',
+  workers: 1,
+  watches: {
+    [BUDGETS]: ({ key }) => [key],
+    pods: keysOfPod,
+  },
+  reconcile,
+}

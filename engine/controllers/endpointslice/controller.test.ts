@@ -1,0 +1,147 @@
+/** Endpoints are looked at where something has changed. Whoever looks at everything, each time, must say the same. */
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import type { Draft, KubeObject } from '../../api/object.ts'
+import { indexRules } from '../../apiserver/indexes.ts'
+import type { Command, Controller, View } from '../../client/controller.ts'
+import { viewOf } from '../../client/view.ts'
+import { emptyStore, put, remove, type Store } from '../../etcd/store.ts'
+import { drawing } from '../../std/draw.ts'
+import { endpointsController } from '../endpoint/controller.ts'
+import { endpointSliceController } from './controller.ts'
+import { ENDPOINT_SLICES, type EndpointSlice } from './endpointslice.ts'
+
+const KEY = 'demo/web'
+const at = { now: 0, draw: drawing(1) }
+
+const write = (store: Store, resource: string, object: Draft): Store => {
+  const { namespace, name } = object.metadata as KubeObject['metadata']
+  return put(store, indexRules, resource, namespace ? `${namespace}/${name}` : name, object as unknown as KubeObject)[0]
+}
+
+const metadata = (name: string, labels: Readonly<Record<string, string>> = {}) => ({
+  ...{ name, namespace: 'demo', uid: name, creationTimestamp: '00:00' },
+  labels,
+})
+
+const service = (ports: readonly object[]) => ({
+  metadata: metadata('web'),
+  spec: { selector: { app: 'web' }, clusterIP: '10.96.0.1', ports },
+})
+
+interface PodDeed {
+  readonly pod: number
+  readonly is: 'gone' | 'silent' | 'waiting' | 'ready' | 'stopping' | 'ended'
+  readonly time: number
+  readonly app: string
+}
+
+function pod({ pod: number, is, time, app }: PodDeed): Draft {
+  const ready = is === 'ready' || is === 'stopping'
+  const told = {
+    conditions: [{ type: 'Ready', status: ready ? 'True' : 'False', lastTransitionTime: `00:${10 + time}` }],
+  }
+  const podIPs = [{ ip: `10.0.0.${number}` }]
+  return {
+    metadata: { ...metadata(`pod-${number}`, { app }), ...(is === 'stopping' && { deletionTimestamp: '01:00' }) },
+    spec: {
+      nodeName: number % 9 === 8 ? 'lost' : 'node',
+      containers: [{ name: 'c', ports: [{ name: 'http', containerPort: 80 + (number % 3) }] }],
+    },
+    status:
+      is === 'silent' ? {} : { phase: is === 'ended' ? 'Failed' : 'Running', podIP: podIPs[0]!.ip, podIPs, ...told },
+  }
+}
+
+type Deed = PodDeed | 'ports by name' | 'ports by number' | 'zone' | 'blank' | 'lose slice' | 'other ports'
+
+const deeds = fc.oneof(
+  {
+    weight: 20,
+    arbitrary: fc.record<PodDeed>({
+      pod: fc.nat(50),
+      is: fc.constantFrom('gone', 'silent', 'waiting', 'ready', 'ready', 'ready', 'stopping', 'ended'),
+      time: fc.nat(9),
+      app: fc.constantFrom('web', 'web', 'web', 'other'),
+    }),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.constantFrom<Deed>('ports by name', 'ports by number', 'zone', 'blank', 'lose slice', 'other ports'),
+  },
+)
+
+/** Somebody writes into one of the slices. */
+function tamper(store: Store, change: Partial<EndpointSlice> | undefined): Store {
+  const slice = viewOf(store, at).list<EndpointSlice>(ENDPOINT_SLICES)[0]
+  if (!slice) return store
+  const key = `demo/${slice.metadata.name}`
+  return change
+    ? write(store, ENDPOINT_SLICES, { ...slice, ...change })
+    : remove(store, indexRules, ENDPOINT_SLICES, key)
+}
+
+function happen(store: Store, deed: Deed): Store {
+  switch (deed) {
+    case 'ports by name':
+      return write(store, 'services', service([{ port: 80, targetPort: 'http' }]))
+    case 'ports by number':
+      return write(store, 'services', service([{ port: 80, targetPort: 80 }]))
+    case 'zone':
+      return write(store, 'nodes', {
+        metadata: { name: 'node', uid: 'n', labels: { 'topology.kubernetes.io/zone': 'a' } },
+      })
+    case 'blank':
+      return tamper(store, { endpoints: null })
+    case 'other ports':
+      return tamper(store, { ports: [{ name: 'x', protocol: 'TCP', port: 1 }] })
+    case 'lose slice':
+      return tamper(store, undefined)
+    default:
+      if (deed.is !== 'gone') return write(store, 'pods', pod(deed))
+      return remove(store, indexRules, 'pods', `demo/pod-${deed.pod}`)
+  }
+}
+
+function obey(store: Store, command: Command): Store {
+  if (command.do !== 'ask') return store
+  const { verb, resource, name, body } = command.ask
+  if (verb === 'delete') return remove(store, indexRules, resource, `demo/${name}`)
+  const { generateName, ...others } = body!.metadata as Partial<KubeObject['metadata']>
+  const made = { name: `${generateName}${store.revision}`, uid: String(store.revision), ...others }
+  return write(store, resource, { ...body, metadata: made } as Draft)
+}
+
+const memoryAfter = (memory: unknown, commands: readonly Command[]): unknown =>
+  commands.reduce((kept, command) => (command.do === 'remember' ? command.value : kept), memory)
+
+/** It cannot tell what has changed. */
+const forgetful = ({ version: _, parts: __, ...view }: View): View => view
+
+const CONTROLLERS: readonly Controller[] = [endpointSliceController, endpointsController]
+
+test('whoever looks only at what has changed says what one says who looks at everything', () => {
+  const rounds = fc.array(fc.record({ deeds: fc.array(deeds, { maxLength: 8 }), refused: fc.nat(9) }), {
+    maxLength: 25,
+  })
+  let changes = 0
+  fc.assert(
+    fc.property(rounds, (all) => {
+      const memories = new Map<Controller, unknown>()
+      let store = happen(write(emptyStore(), 'nodes', { metadata: { name: 'node', uid: 'n' } }), 'ports by number')
+      for (const round of all) {
+        store = round.deeds.reduce(happen, store)
+        for (const controller of CONTROLLERS) {
+          const [view, memory] = [viewOf(store, at), memories.get(controller)]
+          const commands = controller.reconcile(view, KEY, memory)
+          expect(commands).toEqual(controller.reconcile(forgetful(view), KEY, memory))
+          memories.set(controller, memoryAfter(memory, commands))
+          if (round.refused > 0) store = commands.reduce(obey, store)
+          changes += commands.length
+        }
+      }
+    }),
+    { numRuns: 300 },
+  )
+  expect(changes).toBeGreaterThan(100)
+})

@@ -1,0 +1,212 @@
+/**
+ * Keeps, for each Service with a selector, the list of Pods behind it: who is ready, who is stopping, where each stands. Whoever routes
+ * traffic or answers names reads these slices and nothing else.
+ *
+ * Upstream: pkg/controller/endpointslice/endpointslice_controller.go, staging/src/k8s.io/endpointslice/reconciler.go
+ */
+import { isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
+import { ADDRESSES, ENDING, EXISTENCE, LABELS, PHASE, READINESS, SPEC, TOLD } from '../../client/aspects.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { create, record, remove, updateComplete } from '../ask.ts'
+import { belongs, changesEndpoint } from './endpoint.ts'
+import {
+  ENDPOINT_SLICES,
+  type EndpointSlice,
+  MANAGED_BY,
+  MANAGER,
+  SERVICE_NAME,
+  type Service,
+} from './endpointslice.ts'
+import { hint } from './hints.ts'
+import { changesSince, lastLookAt, leave } from './last-look.ts'
+import { podsOf, servicesOfPod } from './selection.ts'
+import { type Division, type Doubtful, type Drafted, divide, reuse, type Shuffle } from './slices.ts'
+import { type PodChange, type SeenTimes, telling, triggerOf } from './trigger-time.ts'
+import { wantedOf } from './wanted.ts'
+
+/** What is kept of a Service from look to look. */
+interface Memory {
+  readonly times: SeenTimes
+  /** The address types that have hints. */
+  readonly hinted: readonly string[]
+}
+
+/** Upstream takes endpoints out of a set, in whatever order they come. */
+const shuffling =
+  (view: View): Shuffle =>
+  (endpoints) => {
+    if (endpoints.size < 2) return endpoints
+    const drawn = [...endpoints].map((entry) => [view.draw('endpoint', entry[1].targetRef?.uid ?? ''), entry] as const)
+    return new Map(drawn.sort(([a], [b]) => a - b).map(([, entry]) => entry))
+  }
+
+function withTriggerTime(slice: Drafted, time: string | undefined): Drafted {
+  const annotations = telling(slice.metadata.annotations, time)
+  if (annotations === slice.metadata.annotations) return slice
+  if (annotations) return { ...slice, metadata: { ...slice.metadata, annotations } }
+  const { annotations: _, ...metadata } = slice.metadata
+  return { ...slice, metadata }
+}
+
+/** Puts into `commands` what writes the slices, and into `written` what they will be. */
+function write(
+  service: Service,
+  division: Division,
+  time: string | undefined,
+  commands: Command[],
+  written: Drafted[],
+): void {
+  if (!isDeleting(service))
+    for (const slice of division.create) {
+      const made = withTriggerTime(slice, time)
+      written.push(made)
+      commands.push(create(ENDPOINT_SLICES, service.metadata.namespace, { ...made }))
+    }
+  for (const slice of division.update) {
+    const changed = withTriggerTime(slice, time)
+    written.push(changed)
+    commands.push(updateComplete(ENDPOINT_SLICES, changed as EndpointSlice))
+  }
+  for (const slice of division.remove) commands.push(remove(ENDPOINT_SLICES, slice))
+}
+
+function lostCommands(service: Service, lost: readonly Pod[]): readonly Command[] {
+  const { namespace, name } = service.metadata
+  const place = `${namespace}/${name}`
+  const reasons = lost
+    .map(({ metadata, spec }) => `skipping Pod ${metadata.name} for Service ${place}: Node ${spec.nodeName} Not Found`)
+    .sort()
+  const told = reasons.length === 1 ? reasons[0]! : `[${reasons.join(', ')}]`
+  const message = `Error updating Endpoint Slices for Service ${place}: ${told}`
+  return [record(service, 'Warning', 'FailedToUpdateEndpointSlices', message), { do: 'retry' }]
+}
+
+const ADDRESS_TYPES = ['IPv4', 'IPv6']
+
+const NOTHING_SEEN: Partial<Memory> = {}
+const NOT_HINTED: readonly string[] = []
+
+function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
+  return view
+    .by<EndpointSlice>(ENDPOINT_SLICES, 'service', key)
+    .filter((slice) => slice.metadata.labels?.[MANAGED_BY] === MANAGER && !isDeleting(slice))
+}
+
+/** What there is to look at: all Pods, or those that changed while all others are known to stand as they should. */
+interface Concerned {
+  readonly pods: readonly Pod[]
+  readonly doubtful: Doubtful
+}
+
+const NOBODY: ReadonlySet<string> = new Set()
+
+function concernedBy(changes: readonly PodChange[]): Concerned {
+  const pods: Pod[] = []
+  const stood: string[] = []
+  for (const { before, after } of changes) {
+    if (before && after && !changesEndpoint(before, after)) continue
+    if (after) pods.push(after)
+    if (before && belongs(before, true)) stood.push(before.metadata.name)
+  }
+  return { pods, doubtful: stood.length > 0 ? new Set(stood) : NOBODY }
+}
+
+function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
+  const service = view.get<Service>('services', key)
+  if (!service) return memory === undefined ? [] : [{ do: 'remember', value: undefined }]
+  if (service.spec.type === 'ExternalName' || !service.spec.selector) return []
+  return bringUpToDate(view, service, slicesOf(view, key), (memory ?? NOTHING_SEEN) as Partial<Memory>)
+}
+
+function bringUpToDate(
+  view: View,
+  service: Service,
+  slices: readonly EndpointSlice[],
+  { times, hinted = NOT_HINTED }: Partial<Memory>,
+): readonly Command[] {
+  const last = lastLookAt(view, service)
+  const changes = changesSince(last, service, slices, times?.pods)
+  const { pods, doubtful } = changes ? concernedBy(changes) : { pods: podsOf(view, service), doubtful: undefined }
+  const { groups, lost } = wantedOf(view, service, pods)
+  const trigger = triggerOf(service, times, changes, pods)
+  const stillHinted: string[] = []
+  const memory: Memory = { times: trigger.seen, hinted: stillHinted }
+  const commands: Command[] = [{ do: 'remember', value: memory }]
+  const unchanged: EndpointSlice[] = []
+  const written: Drafted[] = []
+  for (const type of ADDRESS_TYPES) {
+    const ofType = slices.filter(({ addressType }) => addressType === type)
+    const wanted = groups.get(type)
+    if (!wanted) {
+      for (const slice of ofType) commands.push(remove(ENDPOINT_SLICES, slice))
+      continue
+    }
+    const divided = divide(service, type, ofType, wanted, shuffling(view), doubtful)
+    const told = hint(divided, service, view, type, hinted.includes(type), changes !== undefined)
+    const division = reuse(told.division, service)
+    if (told.enabled) stillHinted.push(type)
+    for (const slice of division.unchanged) unchanged.push(slice)
+    write(service, division, trigger.time, commands, written)
+    for (const { type: level, reason, message } of told.events) commands.push(record(service, level, reason, message))
+    if (lost.length > 0) commands.push(...lostCommands(service, lost))
+  }
+  leave(last, lost.length > 0 ? undefined : service, unchanged, written, trigger.seen.pods)
+  return commands
+}
+
+// ---- when to look ----
+
+const NO_KEYS: readonly Key[] = []
+
+/** Whether a kubelet has spoken of the Pod: from then on it has a time that a slice could tell. */
+const isTold = (pod: Pod | undefined): boolean => pod !== undefined && conditionOf(pod, 'Ready') !== undefined
+
+export function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
+  const [old, now] = [before as Pod | undefined, after as Pod | undefined]
+  if (!isTold(old) && !isTold(now)) return NO_KEYS
+  if (!old || !now) return servicesOfPod(view, (now ?? old)!)
+  if (old.metadata.labels !== now.metadata.labels)
+    return [...new Set([...servicesOfPod(view, old), ...servicesOfPod(view, now)])]
+  return isTold(old) !== isTold(now) || changesEndpoint(old, now) ? servicesOfPod(view, now) : NO_KEYS
+}
+
+const isEndpoint = (pod: KubeObject | undefined): boolean => pod !== undefined && belongs(pod as Pod, true)
+
+/** Where there is no endpoint there is nothing to write; only the time is worth a look. */
+export const canWait = ({ resource, before, after }: Change): boolean =>
+  resource === 'pods' && !isEndpoint(before) && !isEndpoint(after)
+
+function keysOfSlice({ before, after }: Change): readonly Key[] {
+  const slice: KubeObject = (after ?? before)!
+  const { labels, namespace } = slice.metadata
+  const service = labels?.[SERVICE_NAME]
+  return service && labels[MANAGED_BY] === MANAGER ? [keyFor(namespace, service)] : []
+}
+
+/** A node comes, goes or moves: only its own Pods' Services care. */
+function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] {
+  if (before && after && before.metadata.labels === after.metadata.labels) return []
+  const keys = view.by<Pod>('pods', 'node', key).flatMap((pod) => servicesOfPod(view, pod))
+  return [...new Set(keys)]
+}
+
+/** What may change the endpoint of a Pod, or who selects it. */
+export const ENDPOINT = EXISTENCE | LABELS | ENDING | SPEC | PHASE | READINESS | TOLD | ADDRESSES
+
+export const endpointSliceController: Controller = {
+  name: 'endpointslice-controller',
+  eventSource: 'endpoint-slice-controller',
+  workers: 5,
+  gathers: 'pods',
+  ignoresOwn: [ENDPOINT_SLICES],
+  canWait,
+  goesBy: { pods: ENDPOINT, nodes: EXISTENCE | LABELS },
+  watches: {
+    services: ({ key }) => [key],
+    pods: keysOfPod,
+    [ENDPOINT_SLICES]: keysOfSlice,
+    nodes: keysOfNode,
+  },
+  reconcile,
+}

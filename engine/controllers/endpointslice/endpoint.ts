@@ -1,0 +1,141 @@
+/**
+ * From a Pod to the endpoint that stands for it: whether it belongs in a slice at all, under which address and ports, and whether it
+ * takes traffic.
+ *
+ * Upstream: staging/src/k8s.io/endpointslice/utils.go, staging/src/k8s.io/endpointslice/util/controller_utils.go
+ */
+
+import { isPodReady, isPodTerminal, type Pod, type PodContainer } from '../../kinds/core/pod/pod-state.ts'
+import { forgetful } from '../../std/remembered.ts'
+import type { Endpoint, EndpointPort, Service, ServicePort } from './endpointslice.ts'
+import { inOrder } from './port-order.ts'
+
+/** All addresses as one text. Most have one, which is not stored as a list. */
+const addressText = ({ status }: Pod): string =>
+  status?.podIPs ? status.podIPs.map(({ ip }) => ip).join() : (status?.podIP ?? '')
+
+/** Pods that are stopping stay in, marked, until they have stopped. */
+export const belongs = (pod: Pod, withTerminating: boolean): boolean =>
+  addressText(pod) !== '' && !isPodTerminal(pod) && (withTerminating || pod.metadata.deletionTimestamp === undefined)
+
+/** Whether what became of a Pod can be seen in its endpoint. */
+export function changesEndpoint(before: Pod, after: Pod): boolean {
+  const was = belongs(before, true)
+  if (was !== belongs(after, true)) return true
+  if (!was) return false
+  return (
+    before.metadata.uid !== after.metadata.uid ||
+    before.metadata.deletionTimestamp !== after.metadata.deletionTimestamp ||
+    before.spec.nodeName !== after.spec.nodeName ||
+    (before.status !== after.status &&
+      (isPodReady(before) !== isPodReady(after) || addressText(before) !== addressText(after)))
+  )
+}
+
+const isV6 = (address: string): boolean => address.includes(':')
+
+const NO_ADDRESSES: readonly string[] = []
+
+export function addressesOf({ status }: Pod, addressType: string): readonly string[] {
+  const isWanted = (address: string): boolean => isV6(address) === (addressType === 'IPv6')
+  if (!status?.podIPs) return status?.podIP && isWanted(status.podIP) ? [status.podIP] : NO_ADDRESSES
+  // A list that was filtered has room to spare; its copy has none.
+  const addresses = status.podIPs.map(({ ip }) => ip).filter(isWanted)
+  return addresses.slice()
+}
+
+export const hostnameOf = ({ spec, metadata }: Pod, service: Service): string | undefined =>
+  spec.hostname && spec.subdomain === service.metadata.name && metadata.namespace === service.metadata.namespace
+    ? spec.hostname
+    : undefined
+
+type Conditions = Endpoint['conditions']
+
+/** Every combination once, by its bits: thousands of endpoints share them. */
+const CONDITIONS: readonly Conditions[] = Array.from({ length: 8 }, (_, bits) => ({
+  ready: (bits & 4) > 0,
+  serving: (bits & 2) > 0,
+  terminating: (bits & 1) > 0,
+}))
+
+const conditionsOf = (ready: boolean, serving: boolean, terminating: boolean): Conditions =>
+  CONDITIONS[(ready ? 4 : 0) + (serving ? 2 : 0) + (terminating ? 1 : 0)]!
+
+/** While it is being made. */
+export type Writable<T> = { -readonly [Field in keyof T]: T[Field] }
+
+type Reference = NonNullable<Endpoint['targetRef']>
+
+/** The latest, by uid. */
+const references = new Map<string, Reference>()
+const MOST_REFERENCES = 4_000
+
+/** One object for the slices and the Endpoints of a Service, which are written soon after each other. */
+export function referenceTo({ namespace, name, uid }: Pod['metadata']): Reference {
+  const known = references.get(uid)
+  if (known?.name === name && known.namespace === namespace) return known
+  const made: Reference = namespace === undefined ? { kind: 'Pod', name, uid } : { kind: 'Pod', namespace, name, uid }
+  if (references.size >= MOST_REFERENCES) references.clear()
+  references.set(uid, made)
+  return made
+}
+
+/** Undefined when the Pod has no address of this type. */
+export function endpointOf(
+  pod: Pod,
+  zone: string | undefined,
+  service: Service,
+  addressType: string,
+): Endpoint | undefined {
+  const addresses = addressesOf(pod, addressType)
+  if (addresses.length === 0) return undefined
+  const serving = isPodReady(pod)
+  const terminating = pod.metadata.deletionTimestamp !== undefined
+  const ready = Boolean(service.spec.publishNotReadyAddresses) || (serving && !terminating)
+  const hostname = hostnameOf(pod, service)
+  const endpoint: Writable<Endpoint> = { addresses, conditions: conditionsOf(ready, serving, terminating) }
+  if (hostname) endpoint.hostname = hostname
+  endpoint.targetRef = referenceTo(pod.metadata)
+  if (pod.spec.nodeName) endpoint.nodeName = pod.spec.nodeName
+  if (zone) endpoint.zone = zone
+  return endpoint
+}
+
+const servingContainers = ({ spec }: Pod): readonly PodContainer[] => [
+  ...spec.containers,
+  ...(spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always'),
+]
+
+/** The number behind a port of the Service; undefined when no container has a port of that name. */
+export function targetPortOf(pod: Pod, { targetPort, port, protocol = 'TCP' }: ServicePort): number | undefined {
+  if (typeof targetPort === 'number') return targetPort
+  if (!targetPort) return port
+  for (const { ports = [] } of servingContainers(pod))
+    for (const one of ports)
+      if (one.name === targetPort && (one.protocol ?? 'TCP') === protocol) return one.containerPort
+  return undefined
+}
+
+const numbered = forgetful<Service['spec'], readonly EndpointPort[]>()
+
+const isNumbered = ({ targetPort }: ServicePort): boolean => typeof targetPort !== 'string'
+
+/** Ports that are named by number are the same for every Pod. */
+export function portsOf(service: Service, pod: Pod): readonly EndpointPort[] {
+  const known = numbered.get(service.spec)
+  if (known) return known
+  const ports = portsFor(service, pod)
+  if ((service.spec.ports ?? []).every(isNumbered)) numbered.set(service.spec, ports)
+  return ports
+}
+
+function portsFor(service: Service, pod: Pod): readonly EndpointPort[] {
+  const ports: EndpointPort[] = []
+  for (const servicePort of service.spec.ports ?? []) {
+    const port = targetPortOf(pod, servicePort)
+    if (port === undefined) continue
+    const { name = '', protocol = 'TCP', appProtocol } = servicePort
+    ports.push({ name, protocol, port, ...(appProtocol !== undefined && { appProtocol }) })
+  }
+  return inOrder(ports)
+}

@@ -1,0 +1,58 @@
+/**
+ * Which Pods a Service selects, and which Services select a Pod.
+ */
+
+import { type Key, type KubeObject, keyOf } from '../../api/object.ts'
+import type { IndexName, View } from '../../client/controller.ts'
+import type { Pod } from '../../kinds/core/pod/pod-state.ts'
+import { forgetful } from '../../std/remembered.ts'
+import type { Service } from './endpointslice.ts'
+
+type Labels = Readonly<Record<string, string>>
+
+function selects(selector: Labels, labels: Labels | undefined): boolean {
+  for (const name in selector) if (labels?.[name] !== selector[name]) return false
+  return true
+}
+
+export const selectsPod = ({ spec }: Service, { metadata }: KubeObject): boolean =>
+  selects(spec.selector ?? {}, metadata.labels)
+
+/** A Service's Pods are found by the first label that it selects. */
+export function podsFoundBy({ metadata, spec }: Service): readonly [IndexName, string] {
+  const [name, value] = Object.entries(spec.selector ?? {})[0] ?? []
+  return ['label', `${metadata.namespace ?? ''}/${name}=${value}`]
+}
+
+export const podsOf = (view: View, service: Service): readonly Pod[] =>
+  view.by<Pod>('pods', ...podsFoundBy(service)).filter((pod) => selectsPod(service, pod))
+
+interface Selecting {
+  readonly services: unknown
+  readonly namespace: string
+  readonly keys: readonly Key[]
+}
+
+/** Who selects these labels, for as long as no Service changes. */
+const selecting = forgetful<Labels, Selecting>()
+
+const NO_LABELS: Labels = {}
+
+export function servicesOfPod(view: View, { metadata }: KubeObject): readonly Key[] {
+  const { namespace = '', labels = NO_LABELS } = metadata
+  const services = view.version?.('services')
+  const known = selecting.get(labels)
+  if (services && known?.services === services && known.namespace === namespace) return known.keys
+  const keys = servicesSelecting(view, namespace, labels)
+  if (services) selecting.set(labels, { services, namespace, keys })
+  return keys
+}
+
+/** Looked up by each label. */
+function servicesSelecting(view: View, namespace: string, labels: Labels): readonly Key[] {
+  const keys: Key[] = []
+  for (const name in labels)
+    for (const service of view.by<Service>('services', 'selector', `${namespace}/${name}=${labels[name]}`))
+      if (selects(service.spec.selector ?? {}, labels)) keys.push(keyOf(service))
+  return keys
+}

@@ -1,0 +1,89 @@
+/**
+ * Every slice says when the change that it tells of happened: the time at which a Pod became ready or stopped being so, or at which
+ * the Service was made. Who programs the network measures its own delay from it. Only changes since the last look count.
+ *
+ * Upstream: staging/src/k8s.io/endpointslice/util/trigger_time_tracker.go
+ */
+
+import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, sortedKeys } from '../../std/sorted.ts'
+import { type Service, TRIGGER_TIME } from './endpointslice.ts'
+
+/** What was seen at the last look: when the Service was made, and when the readiness of each Pod last changed. */
+export interface SeenTimes {
+  readonly service: string
+  readonly pods: Sorted<string>
+}
+
+export interface Trigger {
+  /** The earliest change since then; undefined when nothing changed. */
+  readonly time: string | undefined
+  readonly seen: SeenTimes
+}
+
+export interface PodChange {
+  readonly before: Pod | undefined
+  readonly after: Pod | undefined
+}
+
+type Time = string | undefined
+
+const changedAt = (pod: Pod | undefined): Time => (pod && conditionOf(pod, 'Ready')?.lastTransitionTime) ?? undefined
+
+interface Told {
+  readonly pod: string
+  readonly before: Time
+  readonly now: Time
+}
+
+function changedTimes(changes: readonly PodChange[]): Told[] {
+  const told: Told[] = []
+  for (const change of changes) {
+    const [before, now] = [changedAt(change.before), changedAt(change.after)]
+    if (now !== before) told.push({ pod: (change.after ?? change.before)!.metadata.name, before, now })
+  }
+  return told
+}
+
+function allTimes(seen: Sorted<string>, pods: readonly Pod[]): Told[] {
+  const times = new Map<string, Time>()
+  for (const name of sortedKeys(seen)) times.set(name, undefined)
+  for (const pod of pods) times.set(pod.metadata.name, changedAt(pod))
+  const told: Told[] = []
+  for (const [pod, now] of times) {
+    const before = getSorted(seen, pod)
+    if (now !== before) told.push({ pod, before, now })
+  }
+  return told
+}
+
+const earlier = (a: Time, b: string): string => (a === undefined || b < a ? b : a)
+
+/** `changes` are those since the last look; where they are not known, `pods` tells all Pods of the Service. */
+export function triggerOf(
+  service: Service,
+  seen: SeenTimes | undefined,
+  changes: readonly PodChange[] | undefined,
+  pods: readonly Pod[],
+): Trigger {
+  const made = service.metadata.creationTimestamp
+  let times = seen?.pods ?? emptySorted<string>()
+  let time = seen?.service === made ? undefined : made
+  const told = changes ? changedTimes(changes) : allTimes(times, pods)
+  if (told.length > 1) told.sort((a, b) => (a.pod < b.pod ? -1 : 1))
+  for (const { pod, before, now } of told) {
+    if (now !== undefined && (before === undefined || now > before)) time = earlier(time, now)
+    times = now === undefined ? deleteSorted(times, pod) : setSorted(times, pod, now)
+  }
+  return { time, seen: { service: made, pods: times } }
+}
+
+type Annotations = Readonly<Record<string, string>> | undefined
+
+/** Annotations that tell this time, or none: the very same ones if they do already, as when many Pods become ready within a second. */
+export function telling(annotations: Annotations, time: string | undefined): Annotations {
+  if (annotations?.[TRIGGER_TIME] === time) return annotations
+  if (time !== undefined) return { ...annotations, [TRIGGER_TIME]: time }
+  const { [TRIGGER_TIME]: _, ...others } = annotations!
+  return Object.keys(others).length > 0 ? others : undefined
+}

@@ -1,0 +1,163 @@
+/**
+ * Hints in proportion to the CPUs of each zone, for Services that leave it to the controller (`topology-mode: Auto`).
+ *
+ * Upstream: staging/src/k8s.io/endpointslice/topologycache
+ */
+import type { KubeObject } from '../../api/object.ts'
+import type { View } from '../../client/controller.ts'
+import { ZONE } from '../../kinds/core/node/places.ts'
+import type { Endpoint, EndpointSlice } from './endpointslice.ts'
+import { type HintEvent, type Hinted, isReady, nowhere, type Rehint, rehinted, withHints } from './hints.ts'
+import type { Division, Drafted } from './slices.ts'
+
+function disabled(division: Division, reason: string, addressType: string): Hinted {
+  const message = `${reason}, addressType: ${addressType}`
+  const event: HintEvent = { type: 'Warning', reason: 'TopologyAwareHintsDisabled', message }
+  return { division: rehinted(division, nowhere), events: [event], enabled: false }
+}
+
+interface Node extends KubeObject {
+  readonly status?: {
+    readonly allocatable?: Readonly<Record<string, string>>
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
+  }
+}
+
+const CONTROL_PLANE = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master']
+
+const takesPart = ({ metadata, status }: Node): boolean =>
+  !CONTROL_PLANE.some((label) => metadata.labels?.[label] !== undefined) &&
+  (status?.conditions?.some(({ type, status: told }) => type === 'Ready' && told === 'True') ?? false)
+
+const milliCpus = (cpu: string): number => (cpu.endsWith('m') ? Number(cpu.slice(0, -1)) : Number(cpu) * 1000)
+
+/** The share of each zone of all CPUs; undefined when a node does not tell its zone or its CPUs. */
+function zoneShares(view: View): ReadonlyMap<string, number> | undefined {
+  const cpus = new Map<string, number>()
+  let total = 0
+  for (const node of view.list<Node>('nodes')) {
+    if (!takesPart(node)) continue
+    const zone = node.metadata.labels?.[ZONE]
+    const cpu = milliCpus(node.status?.allocatable?.cpu ?? '0')
+    if (!zone || !cpu) return undefined
+    cpus.set(zone, (cpus.get(zone) ?? 0) + cpu)
+    total += cpu
+  }
+  return new Map([...cpus].map(([zone, cpu]) => [zone, cpu / total]))
+}
+
+/** A zone may have a fifth less than its share before it counts as overloaded. */
+const OVERLOAD = 0.2
+
+interface Allocation {
+  readonly minimum: number
+  readonly desired: number
+}
+
+type Allocations = ReadonlyMap<string, Allocation>
+
+function allocate(shares: ReadonlyMap<string, number> | undefined, count: number): Allocations | string {
+  if (!shares) return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
+  if (shares.size < 2) return 'Nodes only ready in one zone'
+  const told = `(${count} endpoints, ${shares.size} zones)`
+  if (shares.size > count) return `Insufficient number of endpoints ${told}`
+  let left = count
+  const allocations = new Map<string, Allocation>()
+  for (const [zone, share] of shares) {
+    const minimum = Math.ceil((share * count) / (1 + OVERLOAD))
+    left -= minimum
+    allocations.set(zone, { minimum, desired: Math.max(share * count, minimum) })
+  }
+  if (left >= 0) return allocations
+  return `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${told}`
+}
+
+type Counts = Map<string, number>
+
+const count = (counts: Counts, zone: string, by: number): void => void counts.set(zone, (counts.get(zone) ?? 0) + by)
+
+/** Whether a slice may keep the hints it has. What it has is added to `hinted` if so. */
+function keepsHints(slice: EndpointSlice, hinted: Counts, allocations: Allocations, spare: number): boolean {
+  const own: Counts = new Map()
+  for (const { hints } of (slice.endpoints ?? []).filter(isReady)) {
+    if (!hints?.forZones?.length) return false
+    for (const { name } of hints.forZones) count(own, name, 1)
+  }
+  for (const [zone, hints] of own) {
+    const allocation = allocations.get(zone)
+    if (!allocation || hints + (hinted.get(zone) ?? 0) > allocation.minimum + spare) return false
+  }
+  for (const [zone, hints] of own) count(hinted, zone, hints)
+  return true
+}
+
+function greatest(zones: Counts): readonly [string, number] {
+  let most: readonly [string, number] = ['', 0]
+  for (const [zone, number] of zones) if (number > most[1]) most = [zone, number]
+  return most
+}
+
+/** How many endpoints each zone lends and borrows. */
+function loans(allocations: Allocations, hinted: Counts): { readonly lend: Counts; readonly borrow: Counts } {
+  const over: Counts = new Map()
+  const under: Counts = new Map()
+  for (const [zone, { desired }] of allocations) {
+    const excess = (hinted.get(zone) ?? 0) - desired
+    if (excess > 0) over.set(zone, excess)
+    else if (excess < 0) under.set(zone, -excess)
+  }
+  const lend: Counts = new Map()
+  const borrow: Counts = new Map()
+  for (;;) {
+    const [lender, most] = greatest(over)
+    const [borrower, least] = greatest(under)
+    if (!lender || !borrower || (most < 1 && least < 1) || most < 0.5 || least < 0.5) return { lend, borrow }
+    count(lend, lender, 1)
+    count(over, lender, -1)
+    count(borrow, borrower, 1)
+    count(under, borrower, -1)
+  }
+}
+
+/** Own zones first, then the loans, in the order of the endpoints. */
+function lending(lend: Counts, borrow: Counts): Rehint {
+  return (endpoint) => {
+    if (!isReady(endpoint) || !endpoint.zone) return undefined
+    const borrower = (lend.get(endpoint.zone) ?? 0) > 0 ? [...borrow].find(([, left]) => left > 0)?.[0] : undefined
+    if (borrower === undefined) return { forZones: [{ name: endpoint.zone }] }
+    count(lend, endpoint.zone, -1)
+    count(borrow, borrower, -1)
+    return { forZones: [{ name: borrower }] }
+  }
+}
+
+const endpointsOf = (slices: readonly (Drafted | EndpointSlice)[]): readonly Endpoint[] =>
+  slices.flatMap(({ endpoints }) => endpoints ?? [])
+
+export function proportional(division: Division, view: View, addressType: string, wasEnabled: boolean): Hinted {
+  const { create, update, unchanged } = division
+  const ready = endpointsOf([...create, ...update, ...unchanged]).filter(isReady)
+  const allocations = allocate(zoneShares(view), ready.length)
+  if (typeof allocations === 'string') return disabled(division, allocations, addressType)
+  const spare = ready.length - [...allocations.values()].reduce((sum, { minimum }) => sum + minimum, 0)
+  const hinted: Counts = new Map()
+  const stale = unchanged.filter((slice) => !keepsHints(slice, hinted, allocations, spare))
+  const changing = [...create, ...update, ...stale]
+  const moving = endpointsOf(changing).filter(isReady)
+  if (moving.some(({ zone }) => !zone))
+    return disabled(division, 'One or more endpoints do not have a zone specified', addressType)
+  for (const { zone } of moving) count(hinted, zone!, 1)
+  const { lend, borrow } = loans(allocations, hinted)
+  const rehint = lending(lend, borrow)
+  const message = `Topology Aware Hints has been enabled, addressType: ${addressType}`
+  return {
+    division: {
+      ...division,
+      create: create.map((slice) => withHints(slice, rehint)),
+      update: [...update, ...stale].map((slice) => withHints(slice, rehint)),
+      unchanged: unchanged.filter((slice) => !stale.includes(slice)),
+    },
+    events: wasEnabled ? [] : [{ type: 'Normal', reason: 'TopologyAwareHintsEnabled', message }],
+    enabled: true,
+  }
+}

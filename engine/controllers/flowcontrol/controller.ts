@@ -1,0 +1,60 @@
+/**
+ * Says of each FlowSchema whether the priority level is there to which it leads. The API server does it itself.
+ *
+ * Upstream: staging/src/k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go (syncOne)
+ */
+import type { Key } from '../../api/object.ts'
+import type { FlowSchema, PriorityLevelConfiguration } from '../../api/types.generated.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { timestamp } from '../../std/time.ts'
+import { asking } from '../ask.ts'
+
+const SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io'
+const LEVELS = 'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io'
+
+/** Every cluster has these from its start, whether or not somebody has looked at them. */
+const FIRST_LEVELS: readonly string[] = [
+  'catch-all',
+  'exempt',
+  'global-default',
+  'leader-election',
+  'node-high',
+  'system',
+  'workload-high',
+  'workload-low',
+]
+
+const isThere = (view: View, level: string): boolean =>
+  view.get<PriorityLevelConfiguration>(LEVELS, level) !== undefined ||
+  (FIRST_LEVELS.includes(level) && view.list(LEVELS).length < FIRST_LEVELS.length)
+
+const leadingTo = ({ key }: Change, view: View): readonly Key[] =>
+  view
+    .list<FlowSchema>(SCHEMAS)
+    .filter(({ spec }) => spec?.priorityLevelConfiguration.name === key)
+    .map(({ metadata }) => metadata.name)
+
+function reconcile(view: View, name: Key): readonly Command[] {
+  const schema = view.get<FlowSchema>(SCHEMAS, name)
+  const level = schema?.spec?.priorityLevelConfiguration.name
+  if (!schema || level === undefined) return []
+  const [status, reason, end] = isThere(view, level)
+    ? ['False', 'Found', 'it exists']
+    : ['True', 'NotFound', 'there is no such object']
+  const told = schema.status?.conditions?.find(({ type }) => type === 'Dangling')
+  if (told?.status === status) return []
+  const message = `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(level)} ${reason === 'Found' ? 'and' : 'but'} ${end}`
+  const condition = { type: 'Dangling', status, reason, message, lastTransitionTime: timestamp(view.now) }
+  const { apiVersion, kind } = schema
+  const body = { apiVersion, kind, metadata: { name }, status: { conditions: [condition] } }
+  const options = { fieldManager: 'api-priority-and-fairness-config-consumer-v1', force: true }
+  return [asking({ verb: 'patch', patchType: 'apply', resource: SCHEMAS, subresource: 'status', name, body, options })]
+}
+
+export const flowSchemaController: Controller = {
+  name: 'flow-schema-controller',
+  ofServer: true,
+  workers: 1,
+  watches: { [SCHEMAS]: ({ key }: Change) => [key], [LEVELS]: leadingTo },
+  reconcile,
+}

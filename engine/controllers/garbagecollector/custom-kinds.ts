@@ -1,0 +1,26 @@
+/** The kinds that are not built in, for controllers that work for every kind: known by the definitions that a view sees. */
+import type { OwnerReference } from '../../api/object.ts'
+import type { ServedKind } from '../../api/schema.ts'
+import { joinGroupVersion, kindOfObject } from '../../api/schema-table.ts'
+import type { CustomResourceDefinition } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
+import { part } from '../../std/part.ts'
+import { remembered } from '../../std/remembered.ts'
+
+const custom = part<typeof import('../../api/custom/custom.ts')>('custom')
+
+const NONE: readonly ServedKind[] = []
+
+export function customKinds(view: View): readonly ServedKind[] {
+  const definitions = view.list<CustomResourceDefinition>('customresourcedefinitions.apiextensions.k8s.io')
+  return definitions.length === 0 ? NONE : custom().discovered(definitions)
+}
+
+const builtIn = remembered(({ apiVersion, kind }: OwnerReference) => kindOfObject(apiVersion, kind))
+
+/** The kind that an owner is of; undefined for one that is not served. */
+export const kindOfOwner = (view: View, owner: OwnerReference): ServedKind | undefined =>
+  builtIn(owner) ??
+  customKinds(view).find(
+    ({ kind, group, version }) => kind === owner.kind && joinGroupVersion(group, version) === owner.apiVersion,
+  )

@@ -1,0 +1,70 @@
+/**
+ * What a Gateway becomes: a Deployment next to it whose Pod serves its listeners, at the same ports of the node on which it runs. Its name and
+ * its label are those that Gateway API has agreed on for every controller.
+ *
+ * Upstream: sigs.k8s.io/gateway-api, geps/gep-1762
+ * Left out: a Service and a ServiceAccount beside it, addresses that a cloud's balancers give.
+ */
+import { controllerReference, type Draft } from '../../api/object.ts'
+import type { Deployment, Pod } from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
+import { create, update } from '../ask.ts'
+import type { Gateway, Listener, Refusal } from './objects.ts'
+
+const DEPLOYMENTS = 'deployments.apps'
+const NAME_LABEL = 'gateway.networking.k8s.io/gateway-name'
+
+/** Two listeners may share a port, and differ in their hosts. */
+function containerOf({ metadata }: Gateway, listeners: readonly Listener[]) {
+  const protocols = new Map(listeners.map(({ port, protocol }) => [port, protocol.toLowerCase()]))
+  const args = [...protocols].map(([port, protocol]) => `--${protocol}=${port}`)
+  return {
+    name: 'gateway',
+    image: 'kubefold/gateway:1',
+    args: [`--gateway=${metadata.namespace}/${metadata.name}`, ...args],
+    ports: [...protocols.keys()].map((port) => ({ containerPort: port, hostPort: port })),
+    readinessProbe: { httpGet: { path: '/healthz', port: 10254 } },
+  }
+}
+
+/** Two Pods cannot have the same port of a node: the old one goes first. */
+function deploymentOf(gateway: Gateway, listeners: readonly Listener[]): Draft {
+  const { metadata, spec } = gateway
+  const { labels = {}, annotations = {} } = spec.infrastructure ?? {}
+  const own = { [NAME_LABEL]: metadata.name }
+  const all = { labels: { ...labels, ...own }, annotations }
+  const name = `${metadata.name}-${spec.gatewayClassName}`
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name, namespace: metadata.namespace, ...all, ownerReferences: [controllerReference(gateway)] },
+    spec: {
+      selector: { matchLabels: own },
+      strategy: { type: 'Recreate' },
+      template: { metadata: all, spec: { containers: [containerOf(gateway, listeners)] } },
+    },
+  }
+}
+
+/** What is to be written so that its Pod serves these listeners. */
+export function openDoor(view: View, gateway: Gateway, listeners: readonly Listener[]): readonly Command[] {
+  const wanted = deploymentOf(gateway, listeners) as unknown as Deployment
+  const { name, namespace } = wanted.metadata
+  const found = view.get<Deployment>(DEPLOYMENTS, `${namespace}/${name}`)
+  if (!found) return [create(DEPLOYMENTS, namespace, wanted as unknown as Draft, { tolerate: ['AlreadyExists'] })]
+  const argsOf = ({ spec }: Deployment) => String(spec.template.spec!.containers[0]!.args)
+  return argsOf(found) === argsOf(wanted) ? [] : [update(DEPLOYMENTS, { ...found, spec: wanted.spec } as Deployment)]
+}
+
+/** Where it can be reached, or why nowhere yet. */
+export function addressesOf(view: View, { metadata }: Gateway): readonly string[] | Refusal {
+  const pods = view.by<Pod>('pods', 'label', `${metadata.namespace}/${NAME_LABEL}=${metadata.name}`)
+  const ready = pods.filter((pod) => isPodReady(pod))
+  if (ready.length > 0) return [...new Set(ready.flatMap(({ status }) => status?.hostIP ?? []))].sort()
+  const homeless = pods
+    .flatMap(({ status }) => status?.conditions ?? [])
+    .find(({ reason }) => reason === 'Unschedulable')
+  if (homeless) return { reason: 'NoResources', message: homeless.message ?? '' }
+  return { reason: 'Pending', message: 'its Pod is not ready yet' }
+}

@@ -1,0 +1,35 @@
+/**
+ * Who stands behind a backend. A controller asks the Pods themselves, not the address of their Service: it looks into the EndpointSlices.
+ *
+ * Left out: Services of type ExternalName, backends that are other objects than Services.
+ */
+import type { Endpoint, EndpointSlice, IngressServiceBackend, Service } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
+
+export interface Server {
+  readonly address: string
+  readonly port: number
+}
+
+const serversIn = ({ endpoints, ports }: EndpointSlice, name: string): readonly Server[] => {
+  const port = ports?.find((one) => (one.name ?? '') === name)?.port
+  const isReady = ({ conditions }: Endpoint) => conditions?.ready !== false
+  return port === undefined
+    ? []
+    : (endpoints ?? []).filter(isReady).map(({ addresses }) => ({ address: addresses[0]!, port }))
+}
+
+/** Those that are ready, or why there are none. */
+export function serversOf(
+  view: View,
+  namespace: string,
+  { name, port }: IngressServiceBackend,
+): readonly Server[] | string {
+  const service = view.get<Service>('services', `${namespace}/${name}`)
+  if (!service) return `there is no Service ${namespace}/${name}`
+  const wanted = service.spec.ports?.find((one) => (port?.name ? one.name === port.name : one.port === port?.number))
+  if (!wanted) return `the Service ${namespace}/${name} has no port ${port?.name ?? port?.number}`
+  const slices = view.by<EndpointSlice>('endpointslices.discovery.k8s.io', 'service', `${namespace}/${name}`)
+  const servers = slices.flatMap((slice) => serversIn(slice, wanted.name ?? ''))
+  return servers.length > 0 ? servers : `the Service ${namespace}/${name} has no endpoint that is ready`
+}

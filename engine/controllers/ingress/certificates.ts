@@ -1,0 +1,33 @@
+/**
+ * Which certificate a client is shown: that of the Secret which an Ingress names for this host, or the controller's own, which nobody
+ * trusts. The Secret has to lie in the namespace of the Ingress.
+ */
+import type { Ingress, Secret } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
+import { textOfBase64 } from '../../std/base64.ts'
+import { certificateText } from '../../std/certificate.ts'
+import { wildcardOf } from '../../std/host.ts'
+
+const OWN = certificateText({
+  commonName: 'Ingress Controller Default Certificate',
+  names: ['ingress.local'],
+  from: 0,
+  days: 3650,
+  key: [0],
+})
+
+export function secretOf(view: View, { metadata }: Ingress, name: string): string | undefined {
+  const secret = view.get<Secret>('secrets', `${metadata.namespace}/${name}`)
+  const text = secret?.data?.['tls.crt']
+  return text === undefined ? undefined : textOfBase64(text)
+}
+
+export function certificateFor(view: View, ingresses: readonly Ingress[], host: string): string {
+  for (const wanted of [host, wildcardOf(host)])
+    for (const ingress of ingresses)
+      for (const { hosts, secretName } of ingress.spec.tls ?? []) {
+        const text = hosts?.includes(wanted) && secretName ? secretOf(view, ingress, secretName) : undefined
+        if (text !== undefined) return text
+      }
+  return OWN
+}

@@ -1,0 +1,57 @@
+/**
+ * What the failure of a Pod means, if the Job says more about it than a limit: nothing, one failure more, the end of its index, or the end of the
+ * Job.
+ *
+ * Upstream: pkg/controller/job/pod_failure_policy.go
+ */
+import type {
+  ContainerStatus,
+  Job,
+  Pod,
+  PodFailurePolicyOnExitCodesRequirement,
+  PodFailurePolicyRule,
+} from '../../api/types.generated.ts'
+
+export interface Judged {
+  readonly counts: boolean
+  readonly failsIndex: boolean
+  /** Why the Job fails by this Pod. */
+  readonly failsJob: string | undefined
+}
+
+function hasExitCode(status: ContainerStatus, rule: PodFailurePolicyOnExitCodesRequirement): boolean {
+  const code = status.state?.terminated?.exitCode
+  if (!code || (rule.containerName !== undefined && rule.containerName !== status.name)) return false
+  return rule.values.includes(code) === (rule.operator === 'In')
+}
+
+const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
+  ...(status?.containerStatuses ?? []),
+  ...(status?.initContainerStatuses ?? []),
+]
+
+/** What in the Pod a rule is about, in words; undefined when it is not about this Pod. */
+function matched({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Pod): string | undefined {
+  const name = `${pod.metadata.namespace}/${pod.metadata.name}`
+  if (onExitCodes) {
+    const container = containersOf(pod).find((status) => hasExitCode(status, onExitCodes))
+    const code = container?.state?.terminated?.exitCode
+    return container && `Container ${container.name} for pod ${name} failed with exit code ${code}`
+  }
+  const condition = pod.status?.conditions?.find(({ type, status }) =>
+    onPodConditions?.some((wanted) => wanted.type === type && wanted.status === status),
+  )
+  return condition && `Pod ${name} has condition ${condition.type}`
+}
+
+const ONE_MORE: Judged = { counts: true, failsIndex: false, failsJob: undefined }
+
+export function judge({ spec }: Job, pod: Pod): Judged {
+  for (const [index, rule] of (spec.podFailurePolicy?.rules ?? []).entries()) {
+    const what = matched(rule, pod)
+    if (!what) continue
+    const failsJob = rule.action === 'FailJob' ? `${what} matching FailJob rule at index ${index}` : undefined
+    return { counts: rule.action !== 'Ignore', failsIndex: rule.action === 'FailIndex', failsJob }
+  }
+  return ONE_MORE
+}

@@ -1,0 +1,143 @@
+/**
+ * How a Job stands: which of its Pods work, and how many have succeeded and failed. A Pod that has ended is counted once and for all, in three
+ * steps that may each be the last before a crash: its uid is written down as uncounted, its finalizer is removed, and then the count goes up and the
+ * uid goes.
+ *
+ * Upstream: pkg/controller/job/job_controller.go
+ */
+import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
+import {
+  allIndexes,
+  countIndexes,
+  hasIndex,
+  type Indexes,
+  indexOf,
+  readIndexes,
+  withIndexes,
+} from '../../kinds/batch/job/indexes.ts'
+import { isPodActive, isPodReady, isPodTerminating, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { endOfPod, type Setbacks, setbacksAfter } from './backoff.ts'
+import { judge } from './failure-policy.ts'
+import { isFailedPod, isIndexed, isTracked } from './job.ts'
+
+export interface Tally {
+  readonly view: View
+  readonly job: Job
+  readonly pods: readonly Pod[]
+  readonly active: readonly Pod[]
+  readonly ready: number
+  readonly terminating: number
+  /** With those that are not in the status yet. */
+  readonly succeeded: number
+  readonly failed: number
+  /** Of an Indexed Job. */
+  readonly succeededIndexes: Indexes
+  /** Of an Indexed Job that limits the failures of each index. */
+  readonly failedIndexes: Indexes | undefined
+  /** Failed Pods that are kept until the next Pod of their index knows how often it failed. */
+  readonly kept: ReadonlyMap<number, Pod>
+  readonly setbacks: Setbacks | undefined
+}
+
+const stateOf = (pod: Pod): PodState => pod as unknown as PodState
+
+export const isReady = (pod: Pod): boolean => isPodReady(stateOf(pod))
+
+export const isTerminating = (pod: Pod): boolean => isPodTerminating(stateOf(pod))
+
+/** Pods beyond the completions, or without an index, count for nothing. */
+export const indexIn = ({ spec }: Job, pod: Pod): number | undefined => indexOf(pod, spec.completions ?? 0)
+
+const isCounted = (job: Job, pod: Pod): boolean => !isIndexed(job) || indexIn(job, pod) !== undefined
+
+const FAILURES = 'batch.kubernetes.io/job-index-failure-count'
+const IGNORED_FAILURES = 'batch.kubernetes.io/job-index-ignored-failure-count'
+
+const countIn = ({ metadata }: Pod, annotation: string): number => Number(metadata.annotations?.[annotation] ?? 0) || 0
+
+/** The notes on the next Pod of an index: how often it has failed so far. */
+export function failureNotes(job: Job, before: Pod | undefined): Readonly<Record<string, string>> {
+  if (!before) return { [FAILURES]: '0' }
+  const { counts } = judge(job, before)
+  const ignored = countIn(before, IGNORED_FAILURES) + (counts ? 0 : 1)
+  return {
+    [FAILURES]: String(countIn(before, FAILURES) + (counts ? 1 : 0)),
+    ...(ignored > 0 && { [IGNORED_FAILURES]: String(ignored) }),
+  }
+}
+
+export const failuresOf = (pod: Pod): number => countIn(pod, FAILURES) + countIn(pod, IGNORED_FAILURES)
+
+function endsIndex(job: Job, pod: Pod): boolean {
+  if (!isFailedPod(job, pod)) return false
+  const { counts, failsIndex } = judge(job, pod)
+  return failsIndex || (counts && countIn(pod, FAILURES) >= job.spec.backoffLimitPerIndex!)
+}
+
+const indexesOf = (job: Job, pods: readonly Pod[]): readonly number[] => pods.flatMap((pod) => indexIn(job, pod) ?? [])
+
+function failedIndexesOf(job: Job, pods: readonly Pod[]): Indexes | undefined {
+  if (job.spec.backoffLimitPerIndex === undefined) return undefined
+  const before = readIndexes(job.status?.failedIndexes, job.spec.completions ?? 0)
+  const failed = pods.filter((pod) => isTracked(pod) && endsIndex(job, pod))
+  return withIndexes(before, indexesOf(job, failed))
+}
+
+const isLater = (one: Pod, other: Pod): boolean =>
+  failuresOf(one) >= failuresOf(other) && endOfPod(one) >= endOfPod(other)
+
+function keptPods(job: Job, failed: readonly Pod[], settled: Indexes): ReadonlyMap<number, Pod> {
+  const kept = new Map<number, Pod>()
+  for (const pod of failed) {
+    const index = indexIn(job, pod)
+    if (index === undefined || hasIndex(settled, index)) continue
+    const before = kept.get(index)
+    if (!before || isLater(pod, before)) kept.set(index, pod)
+  }
+  return kept
+}
+
+const lengthOf = (list: readonly unknown[] | undefined): number => list?.length ?? 0
+
+function uncountedOf({ uncountedTerminatedPods }: JobStatus): ReadonlySet<string> {
+  return new Set([...(uncountedTerminatedPods?.succeeded ?? []), ...(uncountedTerminatedPods?.failed ?? [])])
+}
+
+export function tallyOf(view: View, job: Job, pods: readonly Pod[], setbacks: Setbacks | undefined): Tally {
+  const status: JobStatus = job.status ?? {}
+  const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted } = status
+  const noted = uncountedOf(status)
+  const ended = pods.filter((pod) => isTracked(pod) && isCounted(job, pod))
+  const fresh = ended.filter((pod) => !noted.has(pod.metadata.uid))
+  const newSucceeded = fresh.filter((pod) => pod.status?.phase === 'Succeeded')
+  const newFailed = fresh.filter((pod) => isFailedPod(job, pod))
+  const active = pods.filter((pod) => isPodActive(stateOf(pod)))
+  const completions = job.spec.completions ?? 0
+  const done = ended.filter((pod) => pod.status?.phase === 'Succeeded')
+  const succeededIndexes = withIndexes(readIndexes(status.completedIndexes, completions), indexesOf(job, done))
+  const failedIndexes = failedIndexesOf(job, pods)
+  const settled = allIndexes(succeededIndexes, failedIndexes ?? [], withIndexes([], indexesOf(job, active)))
+  return {
+    view,
+    job,
+    pods,
+    active,
+    ready: active.filter(isReady).length,
+    terminating: pods.filter(isTerminating).length,
+    succeeded: isIndexed(job)
+      ? countIndexes(succeededIndexes)
+      : succeeded + newSucceeded.length + lengthOf(uncounted?.succeeded),
+    failed: failed + newFailed.filter((pod) => judge(job, pod).counts).length + lengthOf(uncounted?.failed),
+    succeededIndexes,
+    failedIndexes,
+    kept: failedIndexes
+      ? keptPods(
+          job,
+          ended.filter((pod) => isFailedPod(job, pod)),
+          settled,
+        )
+      : new Map(),
+    setbacks: setbacksAfter(setbacks, newSucceeded, newFailed),
+  }
+}

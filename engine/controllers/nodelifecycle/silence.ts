@@ -1,0 +1,75 @@
+/**
+ * What is done about a node that cannot be relied on any more: its conditions become unknown, its Pods no longer count as ready, and whoever
+ * looks at them is told.
+ *
+ * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go, pkg/controller/util/node/controller_utils.go
+ */
+import type { Command, View } from '../../client/controller.ts'
+import { isNodeReady, type Node, type NodeCondition } from '../../kinds/core/node/node.ts'
+import { conditionOf, type Pod, type PodCondition } from '../../kinds/core/pod/pod-state.ts'
+import { type Millis, timestamp } from '../../std/time.ts'
+import { record, updateStatus } from '../ask.ts'
+
+const WATCHED_CONDITIONS = ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready']
+
+function unknown(old: NodeCondition | undefined, type: string, node: Node, now: Millis): NodeCondition {
+  if (!old) {
+    const message = 'Kubelet never posted node status.'
+    const lastHeartbeatTime = node.metadata.creationTimestamp
+    return {
+      type,
+      status: 'Unknown',
+      reason: 'NodeStatusNeverUpdated',
+      message,
+      lastHeartbeatTime,
+      lastTransitionTime: timestamp(now),
+    }
+  }
+  if (old.status === 'Unknown') return old
+  const message = 'Kubelet stopped posting node status.'
+  return { ...old, status: 'Unknown', reason: 'NodeStatusUnknown', message, lastTransitionTime: timestamp(now) }
+}
+
+/** The node's conditions when nobody can tell them any more. */
+function silenced(node: Node, now: Millis): Node {
+  const old = node.status?.conditions ?? []
+  const known = old.map((condition) =>
+    WATCHED_CONDITIONS.includes(condition.type) ? unknown(condition, condition.type, node, now) : condition,
+  )
+  const missing = WATCHED_CONDITIONS.filter((type) => !old.some((condition) => condition.type === type))
+  const conditions = [...known, ...missing.map((type) => unknown(undefined, type, node, now))]
+  return { ...node, status: { ...node.status, conditions } }
+}
+
+function unready(pod: Pod, now: Millis): Pod {
+  const conditions = (pod.status?.conditions ?? []).map(
+    (condition): PodCondition =>
+      condition.type === 'Ready' ? { ...condition, status: 'False', lastTransitionTime: timestamp(now) } : condition,
+  )
+  return { ...pod, status: { ...pod.status, conditions } }
+}
+
+/** Nobody can say that they are ready, so they are not. */
+function markPods(view: View, name: string): readonly Command[] {
+  return view.by<Pod>('pods', 'node', name).flatMap((pod): readonly Command[] => {
+    if (conditionOf(pod, 'Ready')?.status !== 'True') return []
+    return [{ ...updateStatus('pods', unready(pod, view.now)), batch: 0, tolerate: ['NotFound', 'Conflict'] }]
+  })
+}
+
+const podEvents = (view: View, name: string): readonly Command[] =>
+  view
+    .by<Pod>('pods', 'node', name)
+    .filter((pod) => conditionOf(pod, 'Ready')?.status === 'True')
+    .map((pod) => record(pod, 'Warning', 'NodeNotReady', 'Node is not ready'))
+
+function notReady(view: View, node: Node): readonly Command[] {
+  const { name } = node.metadata
+  const message = `Node ${name} status is now: NodeNotReady`
+  return [record(node, 'Normal', 'NodeNotReady', message), ...markPods(view, name), ...podEvents(view, name)]
+}
+
+export function goSilent(view: View, node: Node): readonly Command[] {
+  const wasReady = isNodeReady(node)
+  return [updateStatus('nodes', silenced(node, view.now)), ...(wasReady ? notReady(view, node) : [])]
+}

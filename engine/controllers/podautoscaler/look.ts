@@ -1,0 +1,76 @@
+/**
+ * One look of an autoscaler: the status as it will be, and what is said and done on the way.
+ *
+ * Upstream: pkg/controller/podautoscaler/horizontal.go (setCondition, setStatus, updateStatusIfNeeded)
+ */
+import { equalJson } from '../../api/equal.ts'
+import type {
+  HorizontalPodAutoscaler,
+  HorizontalPodAutoscalerCondition,
+  HorizontalPodAutoscalerStatus,
+  MetricStatus,
+} from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { timestamp } from '../../std/time.ts'
+import { record, updateStatus } from '../ask.ts'
+import type { Past } from './behavior.ts'
+
+export const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
+
+export interface Look {
+  readonly view: View
+  readonly scaler: HorizontalPodAutoscaler
+  readonly status: HorizontalPodAutoscalerStatus
+  readonly commands: readonly Command[]
+  readonly past?: Past
+}
+
+export type ConditionType = 'AbleToScale' | 'ScalingActive' | 'ScalingLimited'
+
+/** The time is that of the last turn from yes to no or back. */
+export function withCondition(look: Look, type: ConditionType, isTrue: boolean, reason: string, message: string): Look {
+  const conditions = look.status.conditions ?? []
+  const before = conditions.find((one) => one.type === type)
+  const status = isTrue ? 'True' : 'False'
+  const lastTransitionTime = before?.status === status ? before.lastTransitionTime! : timestamp(look.view.now)
+  const condition: HorizontalPodAutoscalerCondition = { type, status, lastTransitionTime, reason, message }
+  const after = before ? conditions.map((one) => (one === before ? condition : one)) : [...conditions, condition]
+  return { ...look, status: { ...look.status, conditions: after } }
+}
+
+export const warning = (look: Look, reason: string, message: string): Look => ({
+  ...look,
+  commands: [...look.commands, record(look.scaler, 'Warning', reason, message)],
+})
+
+/** None are as good as no list of them. */
+const withMetrics = (status: HorizontalPodAutoscalerStatus | undefined) => ({
+  ...status,
+  currentMetrics: status?.currentMetrics ?? null,
+})
+
+export function write({ scaler, status }: Look): readonly Command[] {
+  if (equalJson(withMetrics(status), withMetrics(scaler.status))) return []
+  const tolerate = ['Conflict', 'NotFound'] as const
+  return [updateStatus(AUTOSCALERS, { ...scaler, status } as HorizontalPodAutoscaler, { tolerate })]
+}
+
+/** In the order in which the fields are stored. */
+export function withNumbers(
+  look: Look,
+  current: number,
+  desired: number,
+  metrics: readonly MetricStatus[] | null,
+): Look {
+  const { lastScaleTime, conditions } = look.status
+  const status = {
+    ...(lastScaleTime && { lastScaleTime }),
+    ...(current > 0 && { currentReplicas: current }),
+    desiredReplicas: desired,
+    currentMetrics: metrics,
+    ...(conditions && { conditions }),
+  } as HorizontalPodAutoscalerStatus
+  return { ...look, status }
+}
+
+export const settled = (look: Look): Look => ({ ...look, commands: [...look.commands, ...write(look)] })

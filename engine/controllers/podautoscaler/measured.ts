@@ -1,0 +1,156 @@
+/**
+ * What is measured, as an autoscaler asks for it: of Pods by a metrics server, of anything else by whoever serves such metrics. Each sort
+ * has an API of its own, answered behind the API server, and none of them has to be there.
+ *
+ * Upstream: pkg/controller/podautoscaler/metrics/client.go, staging/src/k8s.io/metrics/pkg/client
+ */
+import type { ResourceName } from '../../api/object.ts'
+import { type LabelSelector, selectorOf, selectorText } from '../../api/selector.ts'
+import { isFailure } from '../../api/status.ts'
+import type { View } from '../../client/controller.ts'
+import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
+import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
+
+/** Of one Pod, in thousandths. */
+export interface Sample {
+  readonly milli: number
+  readonly at: Millis
+  /** How long it was measured for. */
+  readonly window: Millis
+}
+
+/** By the names of Pods. */
+export type Samples = ReadonlyMap<string, Sample>
+
+/** Why there is nothing, in upstream's words. */
+export type Problem = string
+
+export const isProblem = (found: unknown): found is Problem => typeof found === 'string'
+
+interface PodMetrics {
+  readonly metadata: { readonly name: string }
+  readonly timestamp: string
+  readonly window: string
+  readonly containers: readonly { readonly name: string; readonly usage: Readonly<Record<string, string>> }[]
+}
+
+interface MetricValue {
+  readonly describedObject: { readonly name: string }
+  readonly timestamp: string
+  readonly windowSeconds?: number
+  readonly value: string
+}
+
+const WORDS: Readonly<Record<number, string>> = {
+  403: 'unknown',
+  404: 'the server could not find the requested resource',
+  503: 'the server is currently unable to handle the request',
+}
+
+const OTHER_WORDS = 'an error on the server ("unknown") has prevented the request from succeeding'
+
+/** `about`: what was asked for, which is said where the answer says nothing itself. */
+function ask<Answer>(view: View, path: string, about: ResourceName): Answer | Problem {
+  const { code, body } = view.answerTo?.(path) ?? { code: 404, body: undefined }
+  if (isFailure(body)) return body.message ?? ''
+  return code < 400 ? (body as Answer) : `${WORDS[code] ?? OTHER_WORDS} (get ${about})`
+}
+
+interface List<Item> {
+  readonly items: readonly Item[]
+}
+
+function askForSome<Item>(view: View, path: string, about: ResourceName, api: string): readonly Item[] | Problem {
+  const found = ask<List<Item>>(view, path, about)
+  if (isProblem(found)) return `unable to fetch metrics from ${api} metrics API: ${found}`
+  return found.items.length > 0 ? found.items : `no metrics returned from ${api} metrics API`
+}
+
+const milliOf = (amount: string): number => milliValueOfQuantity(quantityOf(amount))
+
+const asQuery = (parameters: Readonly<Record<string, string>>): string => {
+  const said = Object.entries(parameters).filter(([, value]) => value !== '')
+  return said.length === 0 ? '' : `?${said.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`
+}
+
+const textOf = (selector: LabelSelector | undefined): string => selectorText(selectorOf(selector ?? {}) ?? [])
+
+/** `30s`, `1m0s`, `14.92s` */
+function windowOf(text: string): Millis {
+  const [, minute = '0', second = '0'] = /^(?:(\d+)m)?(?:([\d.]+)s)?$/.exec(text) ?? []
+  return minutes(Number(minute)) + seconds(Number(second))
+}
+
+/** What all containers use together, or one of them; undefined where one that counts was not measured. */
+function usedBy({ containers }: PodMetrics, resource: string, container: string | undefined): number | undefined {
+  const counted = container === undefined ? containers : containers.filter(({ name }) => name === container)
+  const amounts = counted.map(({ usage }) => usage[resource])
+  if (amounts.length === 0 || amounts.includes(undefined)) return undefined
+  return amounts.reduce((sum, amount) => sum + milliOf(amount!), 0)
+}
+
+export function resourceSamples(
+  view: View,
+  namespace: string,
+  selector: string,
+  resource: string,
+  container: string | undefined,
+): Samples | Problem {
+  const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods${asQuery({ labelSelector: selector })}`
+  const found = askForSome<PodMetrics>(view, path, 'pods.metrics.k8s.io', 'resource')
+  if (isProblem(found)) return `unable to get metrics for resource ${resource}: ${found}`
+  const samples = new Map<string, Sample>()
+  for (const pod of found) {
+    const milli = usedBy(pod, resource, container)
+    const measured = { at: instantOf(pod.timestamp)!, window: windowOf(pod.window) }
+    if (milli !== undefined) samples.set(pod.metadata.name, { milli, ...measured })
+  }
+  return samples
+}
+
+const CUSTOM = '/apis/custom.metrics.k8s.io/v1beta2'
+
+/** Nobody serves such metrics: known before anything is asked for. */
+const hasCustom = (view: View): boolean =>
+  view.get('apiservices.apiregistration.k8s.io', 'v1beta2.custom.metrics.k8s.io') !== undefined
+
+const NO_CUSTOM =
+  'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered'
+
+export interface Metric {
+  readonly name: string
+  readonly selector?: LabelSelector
+}
+
+export function podSamples(view: View, namespace: string, selector: string, metric: Metric): Samples | Problem {
+  const query = asQuery({ labelSelector: selector, metricLabelSelector: textOf(metric.selector) })
+  const path = `${CUSTOM}/namespaces/${namespace}/pods/*/${metric.name}${query}`
+  const found = hasCustom(view) ? askForSome<MetricValue>(view, path, '', 'custom') : NO_CUSTOM
+  if (isProblem(found)) return `unable to get metric ${metric.name}: ${found}`
+  return new Map(
+    found.map(({ describedObject, timestamp, windowSeconds, value }) => {
+      const window = windowSeconds === undefined ? minutes(1) : seconds(windowSeconds)
+      return [describedObject.name, { milli: milliOf(value), at: instantOf(timestamp)!, window }]
+    }),
+  )
+}
+
+/** `place`: `namespaces/shop/services/web`, or `namespaces/shop` for the namespace itself. */
+export function objectValue(view: View, place: string, metric: Metric): number | Problem {
+  if (!hasCustom(view)) return NO_CUSTOM
+  const query = asQuery({ metricLabelSelector: textOf(metric.selector) })
+  const found = ask<List<MetricValue>>(view, `${CUSTOM}/${place}/${metric.name}${query}`, '')
+  if (isProblem(found)) return `unable to fetch metrics from custom metrics API: ${found}`
+  const [only, ...others] = found.items
+  return only && others.length === 0
+    ? milliOf(only.value)
+    : `unable to fetch metrics from custom metrics API: the custom metrics API server returned ${found.items.length} results when we asked for exactly one`
+}
+
+/** The sum over all series that match. */
+export function externalValue(view: View, namespace: string, { name, selector }: Metric): number | Problem {
+  const query = asQuery({ labelSelector: textOf(selector) })
+  const path = `/apis/external.metrics.k8s.io/v1beta1/namespaces/${namespace}/${name}${query}`
+  const found = askForSome<MetricValue>(view, path, `${name}.external.metrics.k8s.io`, 'external')
+  return isProblem(found) ? found : found.reduce((sum, { value }) => sum + milliOf(value), 0)
+}

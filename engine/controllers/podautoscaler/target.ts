@@ -1,0 +1,52 @@
+/**
+ * Whom an autoscaler scales: anything that has a Scale, by which it says how many it wants, how many it has and which Pods they are.
+ *
+ * Upstream: pkg/controller/podautoscaler/horizontal.go (scaleForResourceMappings), staging/src/k8s.io/client-go/scale
+ */
+import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
+import { type Scale, scaleOf } from '../../api/scale.ts'
+import type { ServedKind } from '../../api/schema.ts'
+import { allServed, resourceNameOf, splitGroupVersion } from '../../api/schema-table.ts'
+import { matchesLabels, type Selector } from '../../api/selector.ts'
+import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
+import type { View } from '../../client/controller.ts'
+import { customKinds } from '../garbagecollector/custom-kinds.ts'
+import type { Problem } from './measured.ts'
+
+export interface Target {
+  readonly resource: ResourceName
+  readonly scale: Scale
+}
+
+/** Whatever its version: the group decides. */
+export const kindsOf = (view: View, apiVersion: string | undefined, kind: string): ServedKind | undefined => {
+  const [, group] = splitGroupVersion(apiVersion ?? '')
+  return [...allServed(), ...customKinds(view)].find((served) => served.group === group && served.kind === kind)
+}
+
+export function targetOf(view: View, { metadata, spec }: HorizontalPodAutoscaler): Target | Problem {
+  const { apiVersion, kind, name } = spec.scaleTargetRef
+  const served = kindsOf(view, apiVersion, kind)
+  if (!served) return `no matches for kind ${JSON.stringify(kind)} in group "${splitGroupVersion(apiVersion ?? '')[1]}"`
+  const resource = resourceNameOf(served)
+  if (!served.subresources?.some((one) => one.name === 'scale'))
+    return 'the server could not find the requested resource'
+  const object = view.get<KubeObject>(resource, keyFor(metadata.namespace, name))
+  return object ? { resource, scale: scaleOf(object, served) } : `${resource} "${name}" not found`
+}
+
+/** The Pods that a Scale speaks of; a problem where its selector cannot be read. */
+export function selectorIn({ status }: Scale): Selector | Problem {
+  const parsed = parseSelector(status?.selector ?? '')
+  return isMistake(parsed) ? parsed.mistake : parsed
+}
+
+/** Found by one of its labels where the selector names any. */
+export function podsBy(view: View, namespace: string, selector: Selector): readonly Pod[] {
+  const exact = selector.find(({ operator, values }) => (operator === '=' || operator === 'in') && values.length === 1)
+  const near = exact
+    ? view.by<Pod>('pods', 'label', `${namespace}/${exact.key}=${exact.values[0]}`)
+    : view.list<Pod>('pods', namespace)
+  return near.filter(({ metadata }) => matchesLabels(selector, metadata.labels))
+}

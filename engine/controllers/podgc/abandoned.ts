@@ -1,0 +1,35 @@
+/**
+ * How the Pod garbage collector removes a Pod that nobody else will.
+ *
+ * Upstream: pkg/controller/podgc/gc_controller.go (markFailedAndDeletePodWithCondition)
+ */
+import type { Command } from '../../client/controller.ts'
+import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { type Millis, timestamp } from '../../std/time.ts'
+import { patchStatus, remove } from '../ask.ts'
+
+/** Its last word: it has failed, since nobody will say anything else of it. */
+function fail(pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] {
+  if (isPodTerminal(pod)) return []
+  const { uid, generation } = pod.metadata
+  const observed = generation === undefined ? {} : { observedGeneration: generation }
+  const condition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason: 'DeletionByPodGC',
+    message: 'PodGC: node no longer exists',
+    lastProbeTime: null,
+    lastTransitionTime: timestamp(now),
+    ...observed,
+  }
+  const types = [...(pod.status?.conditions ?? []).map(({ type }) => ({ type })), { type: 'DisruptionTarget' }]
+  const conditions = { '$setElementOrder/conditions': types, conditions: [condition] }
+  const status = { phase: 'Failed', ...observed, ...(isOrphaned && conditions) }
+  return [patchStatus('pods', pod, 'strategic', { metadata: { uid }, status })]
+}
+
+/** Removes it at once, without asking the node that it was on. */
+export const removeAbandoned = (pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] => [
+  ...fail(pod, now, isOrphaned),
+  remove('pods', pod, { gracePeriodSeconds: 0 }),
+]

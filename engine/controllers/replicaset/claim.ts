@@ -1,0 +1,97 @@
+/**
+ * Which objects are a controller's: those that name it as their controller, and orphans that its selector matches, which it adopts. What
+ * it owns but no longer matches it lets go. ReplicaSets claim Pods this way, and Deployments claim ReplicaSets.
+ *
+ * Upstream: pkg/controller/controller_ref_manager.go
+ */
+import {
+  controllerOf,
+  isDeleting,
+  type Key,
+  type KubeObject,
+  keyOf,
+  type OwnerReference,
+  type ResourceName,
+} from '../../api/object.ts'
+import { type LabelSelector, type Labels, matchesSelector } from '../../api/selector.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { adopt, release } from '../ask.ts'
+
+export interface Claimed<T extends KubeObject> {
+  readonly mine: readonly T[]
+  /** The adoptions and releases that make it so. */
+  readonly commands: readonly Command[]
+}
+
+const HASH_LABEL = 'pod-template-hash'
+
+/** The label of a selector that is shared with the fewest others. */
+function narrowestLabel(labels: Labels | undefined): readonly [string, string] | undefined {
+  if (!labels) return undefined
+  const hash = labels[HASH_LABEL]
+  return hash === undefined ? Object.entries(labels)[0] : [HASH_LABEL, hash]
+}
+
+/** What a selector can match, and perhaps a little more: found by one of its labels where it names any. */
+export function labelled<T extends KubeObject>(
+  view: View,
+  resource: ResourceName,
+  namespace: string,
+  selector: LabelSelector,
+): readonly T[] {
+  const label = narrowestLabel(selector.matchLabels)
+  if (!label) return view.list<T>(resource, namespace)
+  return view.by<T>(resource, 'label', `${namespace}/${label[0]}=${label[1]}`)
+}
+
+export const ownedBy = <T extends KubeObject>(view: View, resource: ResourceName, uid: string): readonly T[] =>
+  view.by<T>(resource, 'owner', uid).filter((object) => controllerOf(object)?.uid === uid)
+
+type Selecting = KubeObject & { readonly spec: { readonly selector: LabelSelector } }
+
+/** Of a resource, those who would adopt an orphan: their selector matches it. */
+export const wantedBy =
+  (resource: ResourceName) =>
+  (view: View, orphan: KubeObject): readonly Key[] =>
+    view
+      .list<Selecting>(resource, orphan.metadata.namespace)
+      .filter(({ spec }) => matchesSelector(spec.selector, orphan.metadata.labels))
+      .map(keyOf)
+
+const NO_COMMANDS: readonly Command[] = []
+
+/** Whether an owner is of a kind of the group `apps`, which is nearly always named by its first version. */
+export const isOfApps =
+  (kind: string) =>
+  (owner: OwnerReference | undefined): owner is OwnerReference =>
+    owner?.kind === kind && (owner.apiVersion === 'apps/v1' || owner.apiVersion.startsWith('apps/'))
+
+/** Claims do not wait for one another. */
+const CLAIMS = -1
+
+/**
+ * `counts` says which orphans are worth adopting, and which of its own a controller looks at; what it adopts gets its `finalizers`, until it is
+ * let go.
+ */
+export function claim<T extends KubeObject>(
+  view: View,
+  resource: ResourceName,
+  owner: KubeObject,
+  selector: LabelSelector,
+  counts: (object: T) => boolean,
+  finalizers?: readonly string[],
+): Claimed<T> {
+  const { uid, namespace = '' } = owner.metadata
+  const matches = (object: T) => matchesSelector(selector, object.metadata.labels)
+  const owned = ownedBy<T>(view, resource, uid).filter(counts)
+  if (isDeleting(owner)) return { mine: owned.filter(matches), commands: NO_COMMANDS }
+  const orphans = view
+    .by<T>(resource, 'orphan', namespace)
+    .filter((object) => !isDeleting(object) && counts(object) && matches(object))
+  if (orphans.length === 0 && owned.every(matches)) return { mine: owned, commands: NO_COMMANDS }
+  const commands = [
+    ...owned.filter((object) => !matches(object)).map((object) => release(resource, object, uid, CLAIMS, finalizers)),
+    ...orphans.map((object) => adopt(resource, object, owner, CLAIMS, finalizers)),
+  ]
+  return { mine: [...owned.filter(matches), ...orphans], commands }
+}

@@ -1,0 +1,78 @@
+/**
+ * What a ReplicaSet says about itself: counts over its Pods, and a condition when Pods could not be made or deleted.
+ *
+ * Upstream: pkg/controller/replicaset/replica_set_utils.go
+ */
+
+import { availableIn, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { type Millis, timestamp } from '../../std/time.ts'
+import type { Crew } from './crew.ts'
+import type { ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from './replicaset.ts'
+
+const REPLICA_FAILURE = 'ReplicaFailure'
+
+export interface Failure {
+  readonly reason: 'FailedCreate' | 'FailedDelete'
+  readonly message: string
+}
+
+const NO_CONDITIONS: readonly ReplicaSetCondition[] = []
+
+/** The condition appears with the first failure, stays as it was with the next, and goes with the first success. */
+function conditionsAfter(
+  old: readonly ReplicaSetCondition[],
+  failure: Failure | undefined,
+  now: Millis,
+): readonly ReplicaSetCondition[] {
+  const known = old.some((condition) => condition.type === REPLICA_FAILURE)
+  if (failure && !known)
+    return [...old, { type: REPLICA_FAILURE, status: 'True', lastTransitionTime: timestamp(now), ...failure }]
+  return !failure && known ? old.filter((condition) => condition.type !== REPLICA_FAILURE) : old
+}
+
+const isTold = (status: ReplicaSetStatus, { active, fullyLabeled, ready, terminating }: Crew, available: number) =>
+  status.replicas === active &&
+  status.terminatingReplicas === terminating &&
+  (status.readyReplicas ?? 0) === ready &&
+  (status.availableReplicas ?? 0) === available &&
+  (status.fullyLabeledReplicas ?? 0) === fullyLabeled
+
+/** What it says now; the very same status where it has nothing new to say. */
+export function statusAfter(
+  { metadata, status: old }: ReplicaSet,
+  crew: Crew,
+  available: number,
+  failure: Failure | undefined,
+  now: Millis,
+): ReplicaSetStatus {
+  const { generation: observedGeneration = 0 } = metadata
+  const before = old.conditions ?? NO_CONDITIONS
+  const conditions = conditionsAfter(before, failure, now)
+  if (conditions === before && old.observedGeneration === observedGeneration && isTold(old, crew, available)) return old
+  const status: { -readonly [Field in keyof ReplicaSetStatus]: ReplicaSetStatus[Field] } = { replicas: crew.active }
+  if (crew.fullyLabeled > 0) status.fullyLabeledReplicas = crew.fullyLabeled
+  if (crew.ready > 0) status.readyReplicas = crew.ready
+  if (available > 0) status.availableReplicas = available
+  status.terminatingReplicas = crew.terminating
+  status.observedGeneration = observedGeneration
+  if (conditions.length > 0) status.conditions = conditions
+  return status
+}
+
+export interface Availability {
+  readonly available: number
+  /** How long until the next ready Pod becomes available; undefined when none is about to. */
+  readonly next: Millis | undefined
+}
+
+/** Where Pods have to be ready for a while first, each is looked at. */
+export function availabilityOf(minReadySeconds: number, pods: readonly Pod[], now: Millis): Availability {
+  let available = 0
+  let next: Millis | undefined
+  for (const pod of pods) {
+    const left = availableIn(pod, minReadySeconds, now)
+    if (left === 0) available++
+    else if (left !== undefined && (next === undefined || left < next)) next = left
+  }
+  return { available, next }
+}

@@ -1,0 +1,66 @@
+/**
+ * ReplicationControllers are what ReplicaSets were called first, with a selector that can only name labels. They are kept by the same code,
+ * which sees them as ReplicaSets.
+ *
+ * Upstream: pkg/controller/replication
+ */
+import { type Key, type KubeObject, keyOf, type OwnerReference } from '../../api/object.ts'
+import { type Labels, matchesSelector } from '../../api/selector.ts'
+import type { Command, Controller, View } from '../../client/controller.ts'
+import { keepReplicas, keysOfPod, NUMBERS } from '../replicaset/controller.ts'
+import { crewOf } from '../replicaset/crew.ts'
+import type { ReplicaSet, ReplicaSetStatus } from '../replicaset/replicaset.ts'
+
+const REPLICATION_CONTROLLERS = 'replicationcontrollers'
+
+interface ReplicationController extends KubeObject {
+  readonly spec: Omit<ReplicaSet['spec'], 'selector'> & { readonly selector: Labels }
+  readonly status: Omit<ReplicaSetStatus, 'terminatingReplicas'>
+}
+
+/** Pods that are ending are not in its status, so what is counted always agrees. */
+function asReplicaSet(view: View, controller: ReplicationController): ReplicaSet {
+  const { spec, status } = controller
+  const seen: ReplicaSet = { ...controller, spec: { ...spec, selector: { matchLabels: spec.selector } }, status }
+  return { ...seen, status: { ...status, terminatingReplicas: crewOf(view, seen).terminating } }
+}
+
+function asItself({ spec, status, ...rest }: ReplicaSet): ReplicationController {
+  const { terminatingReplicas: _, ...counts } = status
+  return { ...rest, spec: { ...spec, selector: spec.selector.matchLabels ?? {} }, status: counts }
+}
+
+/** What is written to a ReplicaSet is written to the ReplicationController. */
+function translated(command: Command): Command {
+  if (command.do !== 'ask') return command
+  const { ask, otherwise } = command
+  const own = ask.resource === 'replicasets.apps'
+  return {
+    ...command,
+    ...(own && { ask: { ...ask, resource: REPLICATION_CONTROLLERS, body: asItself(ask.body as ReplicaSet) } }),
+    ...(otherwise && { otherwise: otherwise.map(translated) }),
+  }
+}
+
+const isReplicationController = (owner: OwnerReference | undefined): owner is OwnerReference =>
+  owner?.kind === 'ReplicationController' && owner.apiVersion === 'v1'
+
+const wantedBy = (view: View, pod: KubeObject): readonly Key[] =>
+  view
+    .list<ReplicationController>(REPLICATION_CONTROLLERS, pod.metadata.namespace)
+    .filter(({ spec }) => matchesSelector({ matchLabels: spec.selector }, pod.metadata.labels))
+    .map(keyOf)
+
+export const replicationControllerController: Controller = {
+  name: 'replication-controller',
+  workers: 5,
+  goesBy: { pods: NUMBERS },
+  watches: {
+    [REPLICATION_CONTROLLERS]: ({ key }) => [key],
+    pods: keysOfPod(isReplicationController, wantedBy),
+  },
+  reconcile: (view, key) => {
+    const controller = view.get<ReplicationController>(REPLICATION_CONTROLLERS, key)
+    return controller ? keepReplicas(view, asReplicaSet(view, controller)).map(translated) : []
+  },
+}

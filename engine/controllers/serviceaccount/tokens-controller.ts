@@ -1,0 +1,62 @@
+/**
+ * Fills Secrets that are to hold the token of a ServiceAccount, and removes them when the account is gone. Such a token never ends, which is
+ * why nobody gets one any more who does not ask for it in this way.
+ *
+ * Upstream: pkg/controller/serviceaccount/tokens_controller.go
+ * Left out: the cleaner of tokens that nobody uses.
+ */
+import type { Key, KubeObject } from '../../api/object.ts'
+import type { Secret, ServiceAccount } from '../../api/types.generated.ts'
+import { secretToken } from '../../apiserver/service-account-claims.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
+import { base64OfText } from '../../std/base64.ts'
+import { remove, update } from '../ask.ts'
+
+const ACCOUNT = 'kubernetes.io/service-account.name'
+const ACCOUNT_UID = 'kubernetes.io/service-account.uid'
+
+const isForToken = (secret: KubeObject | undefined): boolean =>
+  (secret as Secret | undefined)?.type === 'kubernetes.io/service-account-token'
+
+function filled(secret: Secret, account: ServiceAccount, view: View): Secret {
+  const { namespace = '', name, annotations } = secret.metadata
+  const { name: of, uid } = account.metadata
+  const data = {
+    'ca.crt': base64OfText(CERTIFICATE),
+    namespace: base64OfText(namespace),
+    token: base64OfText(secretToken({ namespace, name: of, uid }, name, view.draw)),
+    ...secret.data,
+  }
+  return { ...secret, data, metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } } }
+}
+
+const isFull = ({ data = {} }: Secret): boolean => ['ca.crt', 'namespace', 'token'].every((name) => data[name])
+
+function reconcile(view: View, key: Key): readonly Command[] {
+  const secret = view.get<Secret>('secrets', key)
+  if (!secret || !isForToken(secret)) return []
+  const { namespace, annotations = {} } = secret.metadata
+  const account = view.get<ServiceAccount>('serviceaccounts', `${namespace}/${annotations[ACCOUNT]}`)
+  const uid = annotations[ACCOUNT_UID] ?? account?.metadata.uid
+  if (account?.metadata.uid !== uid || !account) return [remove('secrets', secret)]
+  return isFull(secret) ? [] : [update('secrets', filled(secret, account, view))]
+}
+
+const itself = ({ key, after }: Change): readonly Key[] => (isForToken(after) ? [key] : [])
+
+const ofAccount = ({ after, before }: Change, view: View): readonly Key[] => {
+  const { name, namespace } = (after ?? before)!.metadata
+  return view
+    .list<Secret>('secrets', namespace)
+    .filter((secret) => isForToken(secret) && secret.metadata.annotations?.[ACCOUNT] === name)
+    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
+}
+
+export const tokensController: Controller = {
+  name: 'serviceaccount-token-controller',
+  identity: 'system:kube-controller-manager',
+  workers: 5,
+  watches: { secrets: itself, serviceaccounts: ofAccount },
+  reconcile,
+}

@@ -1,0 +1,95 @@
+/**
+ * The volumes of a StatefulSet's Pods: each Pod has claims of its own, which stay when it goes, so that the next Pod of its number finds them again.
+ * The set may say that they shall go with the Pod, or with the set; then the claim is owned by it.
+ *
+ * Upstream: pkg/controller/statefulset/{stateful_pod_control,stateful_set_utils}.go
+ */
+import { controllerReference, type KubeObject, keyFor, type OwnerReference } from '../../api/object.ts'
+import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { create, note, update } from '../ask.ts'
+import { isInRange, ordinalOf } from './identity.ts'
+
+const CLAIMS = 'persistentvolumeclaims'
+
+const templatesOf = ({ spec }: StatefulSet): readonly PersistentVolumeClaim[] => spec.volumeClaimTemplates ?? []
+
+const nameFor = (template: PersistentVolumeClaim, pod: string): string => `${template.metadata.name}-${pod}`
+
+/** The Pod's own claims take the place of volumes of the same name. */
+export function volumesFor(set: StatefulSet, pod: string): readonly object[] {
+  const claimed = templatesOf(set).map((template) => ({
+    name: template.metadata.name,
+    persistentVolumeClaim: { claimName: nameFor(template, pod) },
+  }))
+  const others = (set.spec.template.spec?.volumes ?? []).filter(({ name }) => !claimed.some((one) => one.name === name))
+  return [...claimed, ...others]
+}
+
+function claimOf(set: StatefulSet, template: PersistentVolumeClaim, pod: string): Record<string, unknown> {
+  const { labels, annotations } = template.metadata
+  return {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: {
+      name: nameFor(template, pod),
+      namespace: set.metadata.namespace,
+      labels: { ...labels, ...set.spec.selector.matchLabels },
+      ...(annotations && { annotations }),
+    },
+    spec: template.spec,
+  }
+}
+
+/** Makes the claims of a Pod that are not there. */
+export function missingClaims(view: View, set: StatefulSet, pod: string): readonly Command[] {
+  const { name, namespace } = set.metadata
+  return templatesOf(set)
+    .filter((template) => !view.get(CLAIMS, keyFor(namespace, nameFor(template, pod))))
+    .map((template) => {
+      const what = `Create Claim ${nameFor(template, pod)}`
+      return create(CLAIMS, namespace, claimOf(set, template, pod), {
+        onSuccess: note(set, 'Normal', 'SuccessfulCreate', `${what} Pod ${pod} in StatefulSet ${name} success`),
+        onRefusal: note(
+          set,
+          'Warning',
+          'FailedCreate',
+          `${what} for Pod ${pod} in StatefulSet ${name} failed error: %s`,
+        ),
+      })
+    })
+}
+
+/** With whom a claim goes: with the Pod that is no longer wanted, with the set, or with nobody. */
+function ownerOf(set: StatefulSet, pod: Pod): KubeObject | undefined {
+  const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
+  if (whenScaled === 'Delete' && !isInRange(set, ordinalOf(set, pod) ?? -1)) return pod
+  return whenDeleted === 'Delete' ? set : undefined
+}
+
+const isOurs = (set: StatefulSet, { kind, name, uid }: OwnerReference, pod: Pod): boolean =>
+  uid === set.metadata.uid || uid === pod.metadata.uid || (kind === 'Pod' && name === pod.metadata.name)
+
+function withOwner(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim): PersistentVolumeClaim {
+  const { ownerReferences: old = [], ...metadata } = claim.metadata
+  const owner = ownerOf(set, pod)
+  if (owner ? old.some(({ uid }) => uid === owner.metadata.uid) : !old.some((one) => isOurs(set, one, pod)))
+    return claim
+  const others = old.filter((one) => !isOurs(set, one, pod))
+  const references = owner ? [...others, controllerReference(owner)] : others
+  const owned = references.length > 0 && { ownerReferences: references }
+  return { ...claim, metadata: { ...metadata, ...owned } }
+}
+
+/** Gives the claims of a Pod the owner with whom they are to go. */
+export function claimOwners(view: View, set: StatefulSet, pod: Pod): readonly Command[] {
+  const { name, namespace } = set.metadata
+  return templatesOf(set).flatMap((template): readonly Command[] => {
+    const claim = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(namespace, nameFor(template, pod.metadata.name)))
+    const owned = claim && withOwner(set, pod, claim)
+    if (!owned || owned === claim) return []
+    const what = `Update Pod ${pod.metadata.name} in StatefulSet ${name} failed error`
+    const why = `could not update claim ${claim.metadata.name} for delete policy ownerRefs: %s`
+    return [update(CLAIMS, owned, { onRefusal: note(set, 'Warning', 'FailedUpdate', `${what}: ${why}`) })]
+  })
+}

@@ -1,0 +1,52 @@
+/**
+ * The Pod of a number, as a StatefulSet asks for it.
+ *
+ * Upstream: pkg/controller/statefulset/stateful_set_utils.go (newStatefulSetPod)
+ */
+import { controllerReference } from '../../api/object.ts'
+import type { Pod, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
+import { volumesFor } from './claims.ts'
+import { podName } from './identity.ts'
+import { REVISION_LABEL } from './revisions.ts'
+
+const POD_NAME = 'statefulset.kubernetes.io/pod-name'
+const POD_INDEX = 'apps.kubernetes.io/pod-index'
+
+/** By the label with its name each Pod can be selected alone. Who takes it away finds it there again. */
+export function withOwnName(pod: Pod, ordinal: number): Pod {
+  const { name, labels = {} } = pod.metadata
+  if (labels[POD_NAME] === name) return pod
+  return {
+    ...pod,
+    metadata: { ...pod.metadata, labels: { ...labels, [POD_INDEX]: String(ordinal), [POD_NAME]: name } },
+  }
+}
+
+export function podOf(
+  set: StatefulSet,
+  template: PodTemplateSpec,
+  revision: string,
+  ordinal: number,
+): Record<string, unknown> {
+  const name = podName(set, ordinal)
+  const volumes = volumesFor({ ...set, spec: { ...set.spec, template } }, name)
+  const own = { [POD_INDEX]: String(ordinal), [REVISION_LABEL]: revision, [POD_NAME]: name }
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      ...template.metadata,
+      name,
+      generateName: `${set.metadata.name}-`,
+      namespace: set.metadata.namespace,
+      labels: { ...template.metadata?.labels, ...own },
+      ownerReferences: [controllerReference(set)],
+    },
+    spec: {
+      ...template.spec,
+      hostname: name,
+      ...(set.spec.serviceName && { subdomain: set.spec.serviceName }),
+      ...(volumes.length > 0 && { volumes }),
+    },
+  }
+}

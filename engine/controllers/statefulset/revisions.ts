@@ -1,0 +1,82 @@
+/**
+ * What a StatefulSet has been: a ControllerRevision for each template it ever had. Two of them matter at a time: the one that its Pods come from, and
+ * the one that they go to.
+ *
+ * Upstream: pkg/controller/statefulset/stateful_set_control.go (getStatefulSetRevisions), pkg/controller/history/controller_history.go
+ */
+import { equalJson } from '../../api/equal.ts'
+import { keyFor } from '../../api/object.ts'
+import type { ControllerRevision, Pod, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { utf8Bytes } from '../../std/base64.ts'
+import { goJson } from '../../std/go-text.ts'
+import { create, remove, update } from '../ask.ts'
+import { safeEncoded } from '../deployment/hash.ts'
+import { patchOf, REVISIONS, snapshotOf } from '../history/revision.ts'
+import { claim } from '../replicaset/claim.ts'
+
+/** On Pods: the revision that they are of. */
+export const REVISION_LABEL = 'controller-revision-hash'
+
+const HASH_LABEL = 'controller.kubernetes.io/hash'
+
+export interface Revisions {
+  readonly all: readonly ControllerRevision[]
+  readonly current: ControllerRevision
+  readonly update: ControllerRevision
+}
+
+/** FNV-1 of what is stored and of the count that keeps two revisions of one hash apart. */
+export function revisionHash(data: object, collisions: number): string {
+  let hash = 0x811c9dc5
+  for (const byte of utf8Bytes(`${goJson(data)}${collisions}`)) hash = Math.imul(hash, 0x01000193) ^ byte
+  return safeEncoded(String(hash >>> 0))
+}
+
+function newRevision(view: View, set: StatefulSet, revision: number): Record<string, unknown> {
+  const { name, namespace } = set.metadata
+  const data = patchOf(set)
+  let collisions = set.status?.collisionCount ?? 0
+  while (view.get(REVISIONS, keyFor(namespace, `${name}-${revisionHash(data, collisions)}`))) collisions++
+  return snapshotOf(set, HASH_LABEL, revisionHash(data, collisions), revision)
+}
+
+/** The set's revisions, and what makes those its own that nobody owns. */
+export const historyOf = (view: View, set: StatefulSet) =>
+  claim<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
+
+/** The revisions that matter, or what has to be written before there are such. */
+export function revisionsOf(
+  view: View,
+  set: StatefulSet,
+  history: readonly ControllerRevision[],
+): Revisions | readonly Command[] {
+  const all = [...history].sort((a, b) => a.revision - b.revision)
+  const newest = all.at(-1)
+  const next = (newest?.revision ?? 0) + 1
+  const wanted = patchOf(set)
+  const same = all.findLast(({ data }) => equalJson(data, wanted))
+  if (!same) return [create(REVISIONS, set.metadata.namespace, newRevision(view, set, next))]
+  if (same !== newest) return [update(REVISIONS, { ...same, revision: next } as ControllerRevision)]
+  return {
+    all,
+    update: same,
+    current: all.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? same,
+  }
+}
+
+export const templateIn = ({ data }: ControllerRevision): PodTemplateSpec => {
+  const { $patch: _, ...template } = (data as { spec: { template: PodTemplateSpec & { $patch?: string } } }).spec
+    .template
+  return template
+}
+
+export const revisionOf = ({ metadata }: Pod): string | undefined => metadata.labels?.[REVISION_LABEL]
+
+/** Forgets the oldest revisions that no Pod is of, down to as many as shall be kept. */
+export function forgetOld(set: StatefulSet, revisions: Revisions, pods: readonly Pod[]): readonly Command[] {
+  const lived = new Set([revisions.current.metadata.name, revisions.update.metadata.name, ...pods.map(revisionOf)])
+  const idle = revisions.all.filter(({ metadata }) => !lived.has(metadata.name))
+  const tooMany = Math.max(0, idle.length - (set.spec.revisionHistoryLimit ?? 10))
+  return idle.slice(0, tooMany).map((revision) => remove(REVISIONS, revision))
+}

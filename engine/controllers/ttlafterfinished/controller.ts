@@ -1,0 +1,28 @@
+/**
+ * Deletes Jobs that have been over for as long as they said they should be kept.
+ *
+ * Upstream: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go
+ */
+import { isDeleting, type Key } from '../../api/object.ts'
+import type { Job } from '../../api/types.generated.ts'
+import type { Command, Controller, View } from '../../client/controller.ts'
+import { instantOf, seconds } from '../../std/time.ts'
+import { remove } from '../ask.ts'
+import { conditionIn, isFinishedJob, isTrue, JOBS } from '../job/job.ts'
+
+function reconcile(view: View, key: Key): readonly Command[] {
+  const job = view.get<Job>(JOBS, key)
+  const { ttlSecondsAfterFinished: kept } = job?.spec ?? {}
+  if (!job || kept === undefined || isDeleting(job) || !isFinishedJob(job)) return []
+  const end = conditionIn(job.status, isTrue(job.status, 'Complete') ? 'Complete' : 'Failed')!
+  const left = instantOf(end.lastTransitionTime!)! + seconds(kept) - view.now
+  if (left > 0) return [{ do: 'lookAgain', after: left }]
+  return [remove(JOBS, job, { propagationPolicy: 'Foreground', preconditions: { uid: job.metadata.uid } })]
+}
+
+export const ttlAfterFinishedController: Controller = {
+  name: 'ttl-after-finished-controller',
+  workers: 5,
+  watches: { [JOBS]: ({ key }) => [key] },
+  reconcile,
+}

@@ -1,0 +1,44 @@
+/**
+ * Tells the author of a policy, in its status, which of its expressions do not fit the kinds that it looks at.
+ *
+ * Upstream: pkg/controller/validatingadmissionpolicystatus/controller.go
+ */
+import type { Key } from '../../api/object.ts'
+import { allServed } from '../../api/schema-table.ts'
+import type { CustomResourceDefinition, ValidatingAdmissionPolicy } from '../../api/types.generated.ts'
+import type { Command, Controller, View } from '../../client/controller.ts'
+import { part } from '../../std/part.ts'
+import { asking } from '../ask.ts'
+
+const POLICIES = 'validatingadmissionpolicies.admissionregistration.k8s.io'
+const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io'
+
+const language = part<typeof import('../../api/expressions/expressions.ts')>('expressions')
+const custom = part<typeof import('../../api/custom/custom.ts')>('custom')
+
+function servedIn(view: View) {
+  const definitions = view.list<CustomResourceDefinition>(DEFINITIONS)
+  return definitions.length === 0 ? allServed() : [...allServed(), ...custom().discovered(definitions)]
+}
+
+function reconcile(view: View, name: Key): readonly Command[] {
+  const policy = view.get<ValidatingAdmissionPolicy>(POLICIES, name)
+  const observedGeneration = policy?.metadata.generation ?? 0
+  if (!policy?.spec || policy.status?.observedGeneration === observedGeneration) return []
+  const expressionWarnings = language().typeWarnings(policy.spec, servedIn(view))
+  const body = {
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'ValidatingAdmissionPolicy',
+    metadata: { name },
+    status: { observedGeneration, typeChecking: expressionWarnings.length > 0 ? { expressionWarnings } : {} },
+  }
+  const options = { fieldManager: 'validatingadmissionpolicy-status', force: true }
+  return [asking({ verb: 'patch', patchType: 'apply', resource: POLICIES, subresource: 'status', name, body, options })]
+}
+
+export const policyStatusController: Controller = {
+  name: 'validatingadmissionpolicy-status-controller',
+  workers: 5,
+  watches: { [POLICIES]: ({ key }) => [key] },
+  reconcile,
+}

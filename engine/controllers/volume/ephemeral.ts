@@ -1,0 +1,57 @@
+/**
+ * A Pod may bring a template for a volume of its own. The claim that is made of it has the Pod as its owner, and goes with it.
+ *
+ * Upstream: pkg/controller/volume/ephemeral/controller.go
+ */
+import { controllerReference, isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
+import type { Pod, Volume } from '../../api/types.generated.ts'
+import { EXISTENCE } from '../../client/aspects.ts'
+import type { Command, Controller, View } from '../../client/controller.ts'
+import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
+import { create, record } from '../ask.ts'
+
+const CLAIMS = 'persistentvolumeclaims'
+
+const templatesOf = ({ spec }: Pod): readonly Volume[] => (spec.volumes ?? []).filter(({ ephemeral }) => ephemeral)
+
+const isOwnedBy = ({ metadata }: KubeObject, pod: Pod): boolean =>
+  (metadata.ownerReferences ?? []).some(({ uid, controller }) => controller && uid === pod.metadata.uid)
+
+function claimFor(view: View, pod: Pod, volume: Volume): readonly Command[] {
+  const name = claimNameOf(pod.metadata.name, volume)!
+  const { namespace } = pod.metadata
+  const known = view.get<KubeObject>(CLAIMS, keyFor(namespace, name))
+  if (known && isOwnedBy(known, pod)) return []
+  if (known) {
+    const why = `PVC ${keyOf(known)} was not created for pod ${keyOf(pod)} (pod is not owner)`
+    return [record(pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${why}`), { do: 'retry' }]
+  }
+  const { metadata, spec } = volume.ephemeral!.volumeClaimTemplate!
+  const { annotations, labels } = metadata ?? {}
+  const described = { ...(annotations && { annotations }), ...(labels && { labels }) }
+  const owned = { name, ...described, ownerReferences: [controllerReference(pod)] }
+  return [
+    create(CLAIMS, namespace, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: owned, spec } as never),
+  ]
+}
+
+function reconcile(view: View, key: Key): readonly Command[] {
+  const pod = view.get<Pod>('pods', key)
+  return pod && !isDeleting(pod) ? templatesOf(pod).flatMap((volume) => claimFor(view, pod, volume)) : []
+}
+
+export const ephemeralVolumeController: Controller = {
+  name: 'ephemeral-volume-controller',
+  eventSource: 'ephemeral_volume',
+  workers: 10,
+  goesBy: { pods: EXISTENCE },
+  watches: {
+    pods: ({ key, after }) => (after && templatesOf(after as Pod).length > 0 ? [key] : []),
+    // One that was deleted is made again, if its Pod is still there.
+    [CLAIMS]: ({ before, after }) => {
+      const owner = after ? undefined : before?.metadata.ownerReferences?.find(({ kind }) => kind === 'Pod')
+      return owner ? [keyFor(before!.metadata.namespace, owner.name)] : []
+    },
+  },
+  reconcile,
+}

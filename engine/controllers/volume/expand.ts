@@ -1,0 +1,36 @@
+/**
+ * A claim that asks for more than it has waits for whoever made its volume.
+ *
+ * Upstream: pkg/controller/volume/expand/expand_controller.go
+ */
+import type { Key, KubeObject } from '../../api/object.ts'
+import type { PersistentVolumeClaim } from '../../api/types.generated.ts'
+import type { Command, Controller, View } from '../../client/controller.ts'
+import { compareQuantities, quantityOf } from '../../std/quantity.ts'
+import { record } from '../ask.ts'
+
+/** Whether it wants to grow. */
+export function isGrowing({ spec, status }: PersistentVolumeClaim): boolean {
+  const { storage: has } = status?.capacity ?? {}
+  const { storage: wanted = '0' } = spec?.resources?.requests ?? {}
+  return status?.phase === 'Bound' && has !== undefined && compareQuantities(quantityOf(wanted), quantityOf(has)) > 0
+}
+
+function reconcile(view: View, key: Key): readonly Command[] {
+  const claim = view.get<PersistentVolumeClaim>('persistentvolumeclaims', key)
+  const told = 'waiting for an external controller to expand this PVC'
+  return claim && isGrowing(claim) ? [record(claim, 'Normal', 'ExternalExpanding', told)] : []
+}
+
+const sizeOf = (claim: KubeObject | undefined): unknown =>
+  (claim as PersistentVolumeClaim | undefined)?.spec?.resources?.requests?.storage
+
+export const expandController: Controller = {
+  name: 'expand-controller',
+  eventSource: 'volume_expand',
+  workers: 10,
+  watches: {
+    persistentvolumeclaims: ({ key, before, after }) => (after && sizeOf(before) !== sizeOf(after) ? [key] : []),
+  },
+  reconcile,
+}

@@ -1,0 +1,220 @@
+/**
+ * Brings claims and volumes together. Each names the other, so that neither can be given away twice: first the volume says whose it is, then the
+ * claim what it has.
+ *
+ * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go
+ * Left out: volumes that move from one storage driver to another.
+ */
+import { type Key, keyFor, keyOf } from '../../../api/object.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../../api/types.generated.ts'
+import type { Command, Controller, View } from '../../../client/controller.ts'
+import {
+  annotated,
+  BOUND_BY_CONTROLLER,
+  claimedBy,
+  closest,
+  freeFor,
+  isFor,
+  mismatch,
+  reservedFor,
+} from '../../../kinds/core/persistentvolume/match.ts'
+import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
+import { record, update, updateStatus } from '../../ask.ts'
+import { oneStep } from '../../steps.ts'
+import { reclaim, unbound } from './reclaim.ts'
+import { CLAIMS, keyOfVolume, looking, tellPhase, untilResync, VOLUMES } from './steps.ts'
+
+const CLASSES = 'storageclasses.storage.k8s.io'
+
+const COMPLETED = 'pv.kubernetes.io/bind-completed'
+const PROVISIONER = ['volume.beta.kubernetes.io/storage-provisioner', 'volume.kubernetes.io/storage-provisioner']
+const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class'
+const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
+const SIZE_BEFORE = 'volume.alpha.kubernetes.io/pre-resize-capacity'
+
+// ---- volumes ----
+
+/** Of its claim nothing is known, or that it has another volume. */
+function giveUp(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+  const { persistentVolumeReclaimPolicy: policy } = volume.spec ?? {}
+  const wasMade = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined
+  return wasMade && policy === 'Delete' ? reclaim(view, volume, memory) : oneStep(update(VOLUMES, unbound(volume)))
+}
+
+function settleVolume(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+  const { claimRef, volumeMode = 'Filesystem' } = volume.spec ?? {}
+  const { name } = volume.metadata
+  if (!claimRef?.uid) return tellPhase(volume, 'Available')
+  const claim = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(claimRef.namespace, claimRef.name ?? ''))
+  if (claim?.metadata.uid !== claimRef.uid) return reclaim(view, volume, memory)
+  const { volumeName, volumeMode: wanted = 'Filesystem' } = claim.spec ?? {}
+  if (volumeName) return volumeName === name ? tellPhase(volume, 'Bound') : giveUp(view, volume, memory)
+  if (wanted === volumeMode) return []
+  const why = 'due to incompatible volumeMode.'
+  return [
+    record(
+      volume,
+      'Warning',
+      'VolumeMismatch',
+      `Cannot bind PersistentVolume to requested PersistentVolumeClaim ${JSON.stringify(claimRef.name)} ${why}`,
+    ),
+    record(
+      claim,
+      'Warning',
+      'VolumeMismatch',
+      `Cannot bind PersistentVolume ${JSON.stringify(name)} to requested PersistentVolumeClaim ${why}`,
+    ),
+  ]
+}
+
+// ---- claims ----
+
+function withVolume(claim: PersistentVolumeClaim, { metadata }: PersistentVolume): PersistentVolumeClaim {
+  if (claim.spec?.volumeName) return annotated(claim, [COMPLETED])
+  const named = { ...claim, spec: { ...claim.spec, volumeName: metadata.name } } as PersistentVolumeClaim
+  return annotated(named, [COMPLETED, BOUND_BY_CONTROLLER])
+}
+
+/** The next of the four steps that is not done yet. */
+function bind(volume: PersistentVolume, claim: PersistentVolumeClaim): readonly Command[] {
+  const ours = claimedBy(volume, claim)
+  if (ours !== volume) return oneStep(update(VOLUMES, ours))
+  const told = tellPhase(volume, 'Bound')
+  if (told.length > 0) return told
+  const theirs = withVolume(claim, volume)
+  if (theirs !== claim) return oneStep(update(CLAIMS, theirs))
+  return claim.status?.phase === 'Bound' ? [] : [updateStatus(CLAIMS, bound(claim, volume))]
+}
+
+function bound(claim: PersistentVolumeClaim, { metadata, spec }: PersistentVolume): PersistentVolumeClaim {
+  const { accessModes, capacity, volumeAttributesClassName } = spec ?? {}
+  const before = metadata.annotations?.[SIZE_BEFORE]
+  const status = {
+    ...claim.status,
+    phase: 'Bound',
+    accessModes,
+    capacity: before === undefined ? capacity : { storage: before },
+    ...(volumeAttributesClassName && { currentVolumeAttributesClassName: volumeAttributesClassName }),
+  }
+  return { ...claim, status } as PersistentVolumeClaim
+}
+
+function lose(claim: PersistentVolumeClaim, reason: string, message: string): readonly Command[] {
+  if (claim.status?.phase === 'Lost') return []
+  const { accessModes: _, capacity: __, ...status } = claim.status ?? {}
+  const lost = { ...claim, status: { ...status, phase: 'Lost' } } as PersistentVolumeClaim
+  return [updateStatus(CLAIMS, lost), record(claim, 'Warning', reason, message)]
+}
+
+function keepBound(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+  const { volumeName } = claim.spec ?? {}
+  if (!volumeName)
+    return lose(claim, 'ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!')
+  const volume = view.get<PersistentVolume>(VOLUMES, volumeName)
+  if (!volume) return lose(claim, 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!')
+  if (!volume.spec?.claimRef || isFor(volume, claim)) return bind(volume, claim)
+  return lose(claim, 'ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly')
+}
+
+function bindNamed(view: View, claim: PersistentVolumeClaim, name: string): readonly Command[] {
+  const volume = view.get<PersistentVolume>(VOLUMES, name)
+  if (!volume) return []
+  if (isFor(volume, claim)) return bind(volume, claim)
+  if (volume.spec?.claimRef)
+    return [record(claim, 'Warning', 'FailedBinding', `volume "${name}" already bound to a different claim.`)]
+  const why = mismatch(volume, claim)
+  if (why === undefined) return bind(volume, claim)
+  return [record(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${name}": ${why}`)]
+}
+
+/** Somebody else makes the volume: its name on the claim asks for it. */
+function askProvisioner(claim: PersistentVolumeClaim, provisioner: string): readonly Command[] {
+  const asking = annotated(claim, PROVISIONER, provisioner)
+  if (asking !== claim) return oneStep(update(CLAIMS, asking))
+  const who = `either by the external provisioner '${provisioner}' or manually by the system administrator`
+  const remedy =
+    'If volume creation is delayed, please verify that the provisioner is running and correctly registered.'
+  const told = `Waiting for a volume to be created ${who}. ${remedy}`
+  return [record(claim, 'Normal', 'ExternalProvisioning', told)]
+}
+
+function provision(view: View, claim: PersistentVolumeClaim, className: string): readonly Command[] {
+  const storageClass = view.get<StorageClass>(CLASSES, className)
+  const failed = (why: string) => [record(claim, 'Warning', 'ProvisioningFailed', why)]
+  if (!storageClass) return failed(`storageclass.storage.k8s.io ${JSON.stringify(className)} not found`)
+  const { provisioner } = storageClass
+  return provisioner.startsWith('kubernetes.io/')
+    ? failed(`no volume plugin matched name: ${provisioner}`)
+    : askProvisioner(claim, provisioner)
+}
+
+const defaultClass = (view: View): StorageClass | undefined =>
+  view.list<StorageClass>(CLASSES).findLast(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true')
+
+/** A claim that was made before there was a default class gets it now. */
+function withoutVolume(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+  const { storageClassName } = claim.spec ?? {}
+  if (storageClassName) return provision(view, claim, storageClassName)
+  const standard = storageClassName === undefined ? defaultClass(view) : undefined
+  if (standard) {
+    const spec = { ...claim.spec, storageClassName: standard.metadata.name }
+    return oneStep(update(CLAIMS, { ...claim, spec } as PersistentVolumeClaim))
+  }
+  const told = 'no persistent volumes available for this claim and no storage class is set'
+  return [record(claim, 'Normal', 'FailedBinding', told)]
+}
+
+/** The volume shall be near the first Pod that uses the claim: who is waited for. */
+function waitForPod(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+  const waiting = view
+    .by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)
+    .filter((pod) => !isPodTerminal(pod) && !pod.spec.nodeName)
+    .map(({ metadata }) => metadata.name)
+  if (waiting.length === 0)
+    return [record(claim, 'Normal', 'WaitForFirstConsumer', 'waiting for first consumer to be created before binding')]
+  const pods = `pod${waiting.length > 1 ? 's' : ''} ${waiting.join(',')}`
+  return [record(claim, 'Normal', 'WaitForPodScheduled', `waiting for ${pods} to be scheduled`)]
+}
+
+function findVolume(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+  const { annotations } = claim.metadata
+  const mode = view.get<StorageClass>(CLASSES, claim.spec?.storageClassName ?? '')?.volumeBindingMode
+  const waits = mode === 'WaitForFirstConsumer'
+  const volumes = view.list<PersistentVolume>(VOLUMES)
+  const volume = reservedFor(volumes, claim) ?? (waits ? undefined : closest(freeFor(volumes, claim)))
+  if (volume) return bind(volume, claim)
+  return waits && annotations?.[SELECTED_NODE] === undefined ? waitForPod(view, claim) : withoutVolume(view, claim)
+}
+
+function settleClaim(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+  if (claim.metadata.annotations?.[COMPLETED] !== undefined) return keepBound(view, claim)
+  const { volumeName } = claim.spec ?? {}
+  const plan = volumeName ? bindNamed(view, claim, volumeName) : findVolume(view, claim)
+  const isWaiting = plan.every((command) => command.do === 'record')
+  return isWaiting ? [...plan, { do: 'lookAgain', after: untilResync(view) }] : plan
+}
+
+// ---- both ----
+
+/** A volume that is kept for a claim, and does not have it yet, does not call it. */
+function keysOfVolume(volume: PersistentVolume): readonly Key[] {
+  const { claimRef } = volume.spec ?? {}
+  const own = keyOfVolume(volume.metadata.name)
+  return claimRef?.uid ? [own, keyFor(claimRef.namespace, claimRef.name ?? '')] : [own]
+}
+
+function keysOfClaim(claim: PersistentVolumeClaim, isThere: boolean): readonly Key[] {
+  const { volumeName } = claim.spec ?? {}
+  return [...(isThere ? [keyOf(claim)] : []), ...(volumeName ? [keyOfVolume(volumeName)] : [])]
+}
+
+export const volumeBinder: Controller = {
+  name: 'persistent-volume-binder',
+  eventSource: 'persistentvolume-controller',
+  workers: 2,
+  watches: {
+    [VOLUMES]: ({ before, after }) => keysOfVolume((after ?? before) as PersistentVolume),
+    [CLAIMS]: ({ before, after }) => keysOfClaim((after ?? before) as PersistentVolumeClaim, after !== undefined),
+  },
+  reconcile: looking(settleClaim, settleVolume),
+}

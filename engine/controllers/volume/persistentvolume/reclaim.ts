@@ -1,0 +1,145 @@
+/**
+ * What becomes of a volume when its claim is gone: it is kept, or deleted, or emptied by a Pod that is made for this and then free again.
+ *
+ * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go (reclaimVolume), pkg/volume/util/recyclerclient
+ * Left out: deleting what was on the control plane's own disk.
+ */
+import { type Draft, isDeleting, type Key, keyFor, keyOf } from '../../../api/object.ts'
+import type { PersistentVolume, Pod } from '../../../api/types.generated.ts'
+import type { Command, View } from '../../../client/controller.ts'
+import { BOUND_BY_CONTROLLER, without } from '../../../kinds/core/persistentvolume/match.ts'
+import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
+import { quantityOf, valueOfQuantity } from '../../../std/quantity.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
+import { create, record, remove, update } from '../../ask.ts'
+import { oneStep } from '../../steps.ts'
+import { fail, tellPhase, untilResync, VOLUMES } from './steps.ts'
+
+/** It is nobody's any more; whoever made it for a claim wants it to be kept for that claim. */
+export function unbound(volume: PersistentVolume): PersistentVolume {
+  const { claimRef, ...spec } = volume.spec ?? {}
+  if (volume.metadata.annotations?.[BOUND_BY_CONTROLLER] !== undefined)
+    return without({ ...volume, spec } as PersistentVolume, BOUND_BY_CONTROLLER)
+  const { uid: _, ...kept } = claimRef ?? {}
+  return { ...volume, spec: { ...spec, claimRef: kept } } as PersistentVolume
+}
+
+// ---- deleting ----
+
+const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
+const DELETABLE = /^\/tmp\/.+/
+
+/** Whoever made it will delete it. */
+const isOthers = ({ metadata, spec }: PersistentVolume): boolean =>
+  spec?.csi !== undefined || !(metadata.annotations?.[PROVISIONED_BY] ?? 'kubernetes.io/').startsWith('kubernetes.io/')
+
+function deleted(volume: PersistentVolume): readonly Command[] {
+  if (isOthers(volume) || isDeleting(volume)) return []
+  const path = volume.spec?.hostPath?.path
+  const none = `error getting deleter volume plugin for volume ${JSON.stringify(volume.metadata.name)}: no volume plugin matched`
+  if (path === undefined) return fail(volume, 'VolumeFailedDelete', none)
+  return DELETABLE.test(path)
+    ? [remove(VOLUMES, volume)]
+    : fail(volume, 'VolumeFailedDelete', `host_path deleter only supports /tmp/.+ but received provided ${path}`)
+}
+
+// ---- recycling ----
+
+const NAMESPACE = 'default'
+const SCRUB = 'test -e /scrub && find /scrub -mindepth 1 -delete && test -z "$(ls -A /scrub)" || exit 1'
+
+/** Half a minute for each gibibyte, and no less than this. */
+function secondsFor({ spec }: PersistentVolume): number {
+  const gibibytes = Math.floor(valueOfQuantity(quantityOf(spec?.capacity?.storage ?? '0')) / 2 ** 30)
+  return Math.max(spec?.nfs ? 300 : 60, 30 * gibibytes)
+}
+
+const recyclerName = ({ metadata }: PersistentVolume): string => `recycler-for-${metadata.name}`
+
+function recycler(volume: PersistentVolume): Draft {
+  const { hostPath, nfs } = volume.spec ?? {}
+  const container = {
+    name: 'pv-recycler',
+    image: 'registry.k8s.io/build-image/debian-base:bookworm-v1.0.6',
+    command: ['/bin/sh'],
+    args: ['-c', SCRUB],
+    volumeMounts: [{ name: 'vol', mountPath: '/scrub' }],
+  }
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: recyclerName(volume), namespace: NAMESPACE },
+    spec: {
+      activeDeadlineSeconds: secondsFor(volume),
+      restartPolicy: 'Never',
+      volumes: [{ name: 'vol', ...(hostPath ? { hostPath } : { nfs }) }],
+      containers: [container],
+    },
+  }
+}
+
+/** How soon it is looked whether the Pod has done its work. */
+const LOOKING: Millis = seconds(0.5)
+
+type Told = Command & { readonly do: 'record' }
+
+interface PodEvent {
+  readonly involvedObject: { readonly kind: string; readonly name: string }
+  readonly type: 'Normal' | 'Warning'
+  readonly message: string
+}
+
+/** The volume tells what happens to the Pod, and what has happened to one of the same name. */
+const retold = (view: View, volume: PersistentVolume, pod: Pod): readonly Told[] =>
+  view
+    .list<never>('events', NAMESPACE)
+    .filter(({ involvedObject: about }: PodEvent) => about.kind === 'Pod' && about.name === pod.metadata.name)
+    .map(({ type, message }: PodEvent) => record(volume, type, 'RecyclerPod', `Recycler pod: ${message}`) as Told)
+
+/** Events that were retold, or when it is tried again. */
+type Memory = readonly string[] | Millis | undefined
+
+const remember = (value: Memory): Command => ({ do: 'remember', value })
+
+function watched(view: View, volume: PersistentVolume, pod: Pod, memory: Memory): readonly Command[] {
+  const events = retold(view, volume, pod)
+  const fresh = events.filter(({ message }) => !(Array.isArray(memory) && memory.includes(message)))
+  if (!isPodTerminal(pod))
+    return [...fresh, remember(events.map(({ message }) => message)), { do: 'lookAgain', after: LOOKING }]
+  const ended = [...fresh, remove('pods', pod)]
+  if (pod.status?.phase === 'Succeeded') {
+    const freed = oneStep(update(VOLUMES, unbound(volume)))
+    return [...ended, remember(undefined), record(volume, 'Normal', 'VolumeRecycled', 'Volume recycled'), ...freed]
+  }
+  const why = pod.status?.message ?? 'pod failed, pod.Status.Message unknown'
+  const told = fail(volume, 'VolumeFailedRecycle', `Recycle failed: failed to recycle volume: ${why}`)
+  return [...ended, remember(view.now + untilResync(view)), ...told]
+}
+
+const usersOf = (view: View, { spec }: PersistentVolume): readonly Key[] =>
+  view
+    .by<Pod>('pods', 'uses', `persistentvolumeclaims/${keyFor(spec?.claimRef?.namespace, spec?.claimRef?.name ?? '')}`)
+    .filter((pod) => !isPodTerminal(pod))
+    .map(keyOf)
+
+function recycled(view: View, volume: PersistentVolume, memory: Memory): readonly Command[] {
+  const { hostPath, nfs } = volume.spec ?? {}
+  if (!hostPath && !nfs) return fail(volume, 'VolumeFailedRecycle', 'No recycler plugin found for the volume!')
+  if (typeof memory === 'number' && memory > view.now) return [{ do: 'lookAgain', after: memory - view.now }]
+  const users = usersOf(view, volume)
+  if (users.length > 0)
+    return [record(volume, 'Normal', 'VolumeFailedRecycle', `Volume is used by pods: ${[...users].sort().join(',')}`)]
+  const working = view.get<Pod>('pods', keyFor(NAMESPACE, recyclerName(volume)))
+  return working
+    ? watched(view, volume, working, memory)
+    : [create('pods', NAMESPACE, recycler(volume)), { do: 'lookAgain', after: LOOKING }]
+}
+
+/** The claim is gone: what becomes of the volume was said before. */
+export function reclaim(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+  const { phase } = volume.status ?? {}
+  if (phase !== 'Released' && phase !== 'Failed') return tellPhase(volume, 'Released')
+  const policy = volume.spec?.persistentVolumeReclaimPolicy
+  if (policy === 'Delete') return deleted(volume)
+  return policy === 'Recycle' ? recycled(view, volume, memory as Memory) : []
+}

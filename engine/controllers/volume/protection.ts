@@ -1,0 +1,89 @@
+/**
+ * Volumes and claims that something uses are born with a finalizer. It is taken off here, once they are to go and nobody uses them any more.
+ *
+ * Upstream: pkg/controller/volume/{pvcprotection,pvprotection}
+ */
+import type { Key, KubeObject, ResourceName } from '../../api/object.ts'
+import { isDeleting, keyFor, keyOf } from '../../api/object.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
+import { EXISTENCE } from '../../client/aspects.ts'
+import type { Change, Command, Controller, View } from '../../client/controller.ts'
+import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
+import { update } from '../ask.ts'
+import { withoutFinalizer } from '../steps.ts'
+
+const CLAIMS = 'persistentvolumeclaims'
+const VOLUMES = 'persistentvolumes'
+const CLASSES = 'volumeattributesclasses.storage.k8s.io'
+
+const claimsOf = ({ metadata, spec }: Pod): readonly string[] =>
+  (spec.volumes ?? []).flatMap((volume) => claimNameOf(metadata.name, volume) ?? [])
+
+/** Only a Pod that has a node can use it: no kubelet starts one whose claim is to go. */
+const isClaimUsed = (view: View, claim: KubeObject): boolean =>
+  view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).some((pod) => pod.spec?.nodeName)
+
+type WithAttributes = PersistentVolume | PersistentVolumeClaim
+
+/** Classes of attributes that a volume has, or shall have. */
+function attributesOf(object: KubeObject): readonly Key[] {
+  const { spec, status } = object as WithAttributes
+  const { currentVolumeAttributesClassName: current, modifyVolumeStatus: next } =
+    (status as PersistentVolumeClaim['status']) ?? {}
+  return [spec?.volumeAttributesClassName, current, next?.targetVolumeAttributesClassName].filter(
+    (name) => name,
+  ) as Key[]
+}
+
+const isClassUsed = (view: View, { metadata }: KubeObject): boolean =>
+  [VOLUMES, CLAIMS].some((kind) => view.list(kind).some((object) => attributesOf(object).includes(metadata.name)))
+
+const isVolumeUsed = (_view: View, volume: KubeObject): boolean =>
+  (volume as PersistentVolume).status?.phase === 'Bound'
+
+const protecting =
+  (resource: ResourceName, finalizer: string, isUsed: (view: View, object: KubeObject) => boolean) =>
+  (view: View, key: Key): readonly Command[] => {
+    const object = view.get<KubeObject>(resource, key)
+    const finalizers = object?.metadata.finalizers ?? []
+    if (!object || !isDeleting(object) || !finalizers.includes(finalizer) || isUsed(view, object)) return []
+    return [update(resource, withoutFinalizer(object, finalizer))]
+  }
+
+const whenDeleting = ({ key, after }: Change): readonly Key[] => (after && isDeleting(after) ? [key] : [])
+
+/** What a Pod that is gone has used. */
+const claimsLeft = ({ before, after }: Change, view: View): readonly Key[] =>
+  before && !after
+    ? claimsOf(before as Pod)
+        .map((name) => keyFor(before.metadata.namespace, name))
+        .filter((key) => view.get(CLAIMS, key) !== undefined)
+    : []
+
+export const claimProtectionController: Controller = {
+  name: 'pvc-protection-controller',
+  workers: 1,
+  goesBy: { pods: EXISTENCE },
+  watches: { [CLAIMS]: whenDeleting, pods: claimsLeft },
+  reconcile: protecting(CLAIMS, 'kubernetes.io/pvc-protection', isClaimUsed),
+}
+
+export const volumeProtectionController: Controller = {
+  name: 'pv-protection-controller',
+  workers: 1,
+  watches: { [VOLUMES]: whenDeleting },
+  reconcile: protecting(VOLUMES, 'kubernetes.io/pv-protection', isVolumeUsed),
+}
+
+/** What no longer has its attributes may have been the last. */
+const classesLeft = ({ before, after }: Change): readonly Key[] => {
+  const now = after ? attributesOf(after) : []
+  return before ? attributesOf(before).filter((name) => !now.includes(name)) : []
+}
+
+export const attributesProtectionController: Controller = {
+  name: 'volumeattributesclass-protection-controller',
+  workers: 1,
+  watches: { [CLASSES]: whenDeleting, [VOLUMES]: classesLeft, [CLAIMS]: classesLeft },
+  reconcile: protecting(CLASSES, 'kubernetes.io/vac-protection', isClassUsed),
+}
