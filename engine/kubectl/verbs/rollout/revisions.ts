@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/history.go
  */
 
-import { replicaSetsOf } from '../../../kinds/apps/deployment/describe.ts'
 import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../../std/tree.ts'
 import { askTyped, itemsIn } from '../../describe/describer.ts'
+import { replicaSetsOf } from '../../describe/kinds/deployment.ts'
 import { labelSelectorText, listAt, mapAt, textAt } from '../../describe/text.ts'
 import { groupKind, type Resource } from '../../discovery.ts'
 import { CHANGE_CAUSE } from '../../flag-groups.ts'

@@ -1,0 +1,31 @@
+/** What is true of DaemonSets in every cluster that works. */
+import type { DaemonSet, Node, Pod } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { fitness, targetOf } from '../../controllers/daemon/daemon-pod.ts'
+import { listObjects, objectsByIndex } from '../../etcd/store.ts'
+import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
+import { minutes } from '../../std/time.ts'
+import { eventually, type Property, type Violation } from '../property.ts'
+
+function unlikeWanted(world: World, set: DaemonSet): readonly Violation[] {
+  const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid) as unknown as readonly Pod[]
+  const living = pods.filter(isPodActive)
+  return (listObjects(storeOf(world), 'nodes') as unknown as readonly Node[]).flatMap((node) => {
+    const { name } = node.metadata
+    const count = living.filter((pod) => targetOf(pod) === name).length
+    const wanted = fitness(set, node).start ? 1 : count
+    const object = `DaemonSet ${set.metadata.namespace}/${set.metadata.name}`
+    return count === wanted ? [] : [{ object, says: `it has ${count} Pods on ${name}, where it wants one` }]
+  })
+}
+
+export const daemonSetProperties: readonly Property[] = [
+  eventually('every DaemonSet has one Pod on every node that it wants', {
+    because: 'what it runs there (a log collector, a network plugin) is missed on every node that lacks it',
+    within: minutes(8),
+    broken: (world) =>
+      (listObjects(storeOf(world), 'daemonsets.apps') as unknown as readonly DaemonSet[])
+        .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+        .flatMap((set) => unlikeWanted(world, set)),
+  }),
+]

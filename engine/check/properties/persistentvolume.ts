@@ -1,0 +1,39 @@
+/** What is true of PersistentVolumes in every cluster that works. */
+import type { PersistentVolume, PersistentVolumeClaim, VolumeAttachment } from '../../api/types.generated.ts'
+import { storeOf } from '../../cluster/world.ts'
+import { getObject, objectsByIndex } from '../../etcd/store.ts'
+import { always, type Property } from '../property.ts'
+
+const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
+
+export const persistentVolumeProperties: readonly Property[] = [
+  always('no two claims have the same PersistentVolume', {
+    because: 'two programs that write to one disk, each believing that it is alone, destroy what is on it',
+    of: 'persistentvolumeclaims',
+    broken: (object, world) => {
+      const { metadata, spec, status } = object as unknown as PersistentVolumeClaim
+      if (!spec?.volumeName || status?.phase !== 'Bound') return undefined
+      const volume = getObject(storeOf(world), 'persistentvolumes', spec.volumeName) as PersistentVolume | undefined
+      const owner = volume?.spec?.claimRef
+      return owner?.uid && owner.uid !== metadata.uid
+        ? `it is bound to ${spec.volumeName}, which belongs to ${owner.namespace}/${owner.name}`
+        : undefined
+    },
+  }),
+  always('a disk for one writer is attached to one node', {
+    because: 'two nodes that write to one file system, each with its own idea of what is on it, destroy it',
+    of: ATTACHMENTS,
+    broken: (object, world) => {
+      const { metadata, spec, status } = object as unknown as VolumeAttachment
+      const name = spec.source.persistentVolumeName ?? ''
+      const volume = getObject(storeOf(world), 'persistentvolumes', name) as PersistentVolume | undefined
+      const isShared = volume?.spec?.accessModes?.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany')
+      if (!status?.attached || !volume || isShared) return undefined
+      const others = objectsByIndex(storeOf(world), ATTACHMENTS, 'uses', `persistentvolumes/${name}`)
+      const other = (others as unknown as readonly VolumeAttachment[]).find(
+        (one) => one.metadata.name !== metadata.name && one.status?.attached,
+      )
+      return other && `${name} is attached to ${spec.nodeName} and to ${other.spec.nodeName}`
+    },
+  }),
+]

@@ -1,0 +1,167 @@
+/** What is true of Pods in every cluster that works. */
+
+import type { KubeObject } from '../../api/object.ts'
+import type { Node, Pod } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject, listObjects, objectsByIndex, type Store } from '../../etcd/store.ts'
+import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
+import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
+import { remembered } from '../../std/remembered.ts'
+import { minutes } from '../../std/time.ts'
+import { always, eachStep, eventually, type Property, sometimes } from '../property.ts'
+
+const asPod = (object: KubeObject | undefined): Pod | undefined => object as Pod | undefined
+
+const milli = (text: string): number => {
+  const quantity = parseQuantity(text)
+  return quantity ? milliValueOfQuantity(quantity) : 0
+}
+
+/** Requests in thousandths of a CPU: the containers' together. */
+const requestedCpu = remembered(({ containers }: Pod['spec']): number =>
+  containers.reduce((sum, { resources }) => sum + milli(resources?.requests?.['cpu'] ?? '0'), 0),
+)
+
+let last: { readonly store: Store; readonly node: string; readonly pods: readonly Pod[] } | undefined
+
+/** The Pods on a node that are not over. Several properties ask for them one after another. */
+function podsOn(world: World, node: string): readonly Pod[] {
+  const store = storeOf(world)
+  if (last?.store === store && last.node === node) return last.pods
+  const pods = (objectsByIndex(store, 'pods', 'node', node) as unknown as Pod[]).filter((pod) => !isPodTerminal(pod))
+  last = { store, node, pods }
+  return pods
+}
+
+/** What the node of a Pod has to give of a resource. */
+function roomFor({ spec }: Pod, world: World, resource: string): string | undefined {
+  const node = spec.nodeName ? getObject(storeOf(world), 'nodes', spec.nodeName) : undefined
+  return (node as Node | undefined)?.status?.allocatable?.[resource]
+}
+
+function overcommitted(pod: Pod, world: World): string | undefined {
+  const room = roomFor(pod, world, 'cpu')
+  if (room === undefined) return undefined
+  const name = pod.spec.nodeName!
+  const sum = podsOn(world, name).reduce((total, { spec }) => total + requestedCpu(spec), 0)
+  return sum > milli(room) ? `node ${name} has ${sum}m of cpu requested and ${milli(room)}m to give` : undefined
+}
+
+function overcrowded(pod: Pod, world: World): string | undefined {
+  const most = roomFor(pod, world, 'pods')
+  if (most === undefined) return undefined
+  const name = pod.spec.nodeName!
+  const { length } = podsOn(world, name)
+  return length > Number(most) ? `node ${name} has ${length} Pods and allows ${most}` : undefined
+}
+
+/** Another Pod on the Pod network with the same address. */
+function twinOf({ metadata, spec, status }: Pod, world: World): Pod | undefined {
+  if (!status?.podIP || spec.hostNetwork || !spec.nodeName) return undefined
+  return podsOn(world, spec.nodeName).find(
+    (other) => other.status?.podIP === status.podIP && other.metadata.uid !== metadata.uid && !other.spec.hostNetwork,
+  )
+}
+
+type Restarts = readonly { readonly name: string; readonly restartCount: number }[]
+
+const restartsOf = (pod: Pod | undefined): Restarts => pod?.status?.containerStatuses ?? []
+
+const specOf = (pod: KubeObject): unknown => asPod(pod)?.spec
+
+const PHASES = ['Pending', 'Running', 'Succeeded', 'Failed']
+
+export const podProperties: readonly Property[] = [
+  always('no node has more cpu requested of it than it has', {
+    because: 'a request is a promise, and the scheduler only promises what a node can keep',
+    of: 'pods',
+    goesBy: specOf,
+    broken: (pod, world) => overcommitted(pod as Pod, world),
+  }),
+  always('no node runs more Pods than it allows', {
+    because: 'each Pod needs an address and a slot of the kubelet, and maxPods says how many there are',
+    of: 'pods',
+    goesBy: specOf,
+    broken: (pod, world) => overcrowded(pod as Pod, world),
+  }),
+  eachStep('a Pod stays on the node it was bound to', {
+    because: 'its containers and their files are there; another node gets another Pod',
+    of: 'pods',
+    broken: ({ before, after }) => {
+      const [from, to] = [asPod(before)?.spec.nodeName, asPod(after)?.spec.nodeName]
+      return from && after && from !== to ? `it moved from ${from} to ${to ?? 'nowhere'}` : undefined
+    },
+  }),
+  eachStep('a Pod that has ended does not run again', {
+    because: 'Succeeded and Failed are final, and whoever wants another run makes another Pod',
+    of: 'pods',
+    broken: ({ before, after }) =>
+      before && after && isPodTerminal(before as Pod) && !isPodTerminal(after as Pod)
+        ? `it was ${asPod(before)!.status!.phase} and is ${asPod(after)!.status?.phase}`
+        : undefined,
+  }),
+  eachStep('a container is never restarted less often than before', {
+    because: 'restartCount only grows; a smaller one would hide a crash',
+    of: 'pods',
+    broken({ before, after }) {
+      const old = restartsOf(asPod(before))
+      for (const { name, restartCount } of restartsOf(asPod(after))) {
+        const known = old.find((status) => status.name === name)?.restartCount ?? 0
+        if (restartCount < known) return `container ${name} had ${known} restarts and now has ${restartCount}`
+      }
+      return undefined
+    },
+  }),
+  always('a Pod with a running container has a node and an address', {
+    because: 'a container runs somewhere, and other Pods must be able to reach it',
+    of: 'pods',
+    broken: (object) => {
+      const { spec, status } = object as Pod
+      if (!status?.containerStatuses?.some(({ state }) => state?.running)) return undefined
+      if (!spec.nodeName) return 'it runs on no node'
+      return status.podIP ? undefined : 'it runs without an address'
+    },
+  }),
+  always('a Pod is ready only while it runs', {
+    because: 'Ready means that traffic may be sent to it now',
+    of: 'pods',
+    broken: (object) => {
+      const pod = object as Pod
+      return isPodReady(pod) && pod.status?.phase !== 'Running' ? `it is Ready and ${pod.status?.phase}` : undefined
+    },
+  }),
+  always('a Pod is in one of its four phases', {
+    because: 'Unknown has not been reported by a kubelet for years',
+    of: 'pods',
+    broken: (object) => {
+      const phase = (object as Pod).status?.phase
+      return phase === undefined || PHASES.includes(phase) ? undefined : `its phase is ${phase}`
+    },
+  }),
+  always('no two Pods on the Pod network have the same address', {
+    because: 'the machine that gives an address out takes it back before it gives it again',
+    of: 'pods',
+    goesBy: (pod) => asPod(pod)?.status?.podIP,
+    broken: (object, world) => {
+      const pod = object as Pod
+      const twin = isPodTerminal(pod) ? undefined : twinOf(pod, world)
+      return twin && `it has ${pod.status!.podIP}, and so has ${twin.metadata.name}`
+    },
+  }),
+  eventually('no Pod is left being deleted', {
+    because: 'when its grace period is over and its node is there, nothing holds it',
+    within: minutes(8),
+    broken: (world) =>
+      listObjects(storeOf(world), 'pods')
+        .filter((pod) => pod.metadata.deletionTimestamp !== undefined && (pod.metadata.finalizers ?? []).length === 0)
+        .map((pod) => ({
+          object: `Pod ${pod.metadata.namespace}/${pod.metadata.name}`,
+          says: 'it is still Terminating',
+        })),
+  }),
+  sometimes('a Pod was deleted while it ran', {
+    because: 'ending well is half of a life cycle',
+    of: 'pods',
+    seen: ({ after }) => after?.metadata.deletionTimestamp !== undefined && asPod(after)?.status?.phase === 'Running',
+  }),
+]

@@ -1,0 +1,31 @@
+/** What is true of Services in every cloud that works. */
+import type { Service } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject, listObjects } from '../../etcd/store.ts'
+import { sortedValues } from '../../std/sorted.ts'
+import { minutes } from '../../std/time.ts'
+import { eventually, type Property } from '../property.ts'
+
+const wantBalancers = (world: World): readonly Service[] =>
+  (listObjects(storeOf(world), 'services') as readonly unknown[] as readonly Service[]).filter(
+    ({ spec }) => spec?.type === 'LoadBalancer' && spec.loadBalancerClass === undefined,
+  )
+
+export const serviceProperties: readonly Property[] = [
+  eventually('in a cloud every Service of type LoadBalancer has an address', {
+    because: 'whoever asks for a balancer waits for nothing else',
+    within: minutes(10),
+    broken: (world) =>
+      (world.cloud ? wantBalancers(world) : [])
+        .filter(({ status }) => (status?.loadBalancer?.ingress ?? []).length === 0)
+        .map(({ metadata }) => ({ object: `Service ${metadata.namespace}/${metadata.name}`, says: 'it has none' })),
+  }),
+  eventually('no balancer is left without its Service', {
+    because: 'somebody pays for it',
+    within: minutes(10),
+    broken: (world) =>
+      (world.cloud ? sortedValues(world.cloud.balancers) : [])
+        .filter(({ service }) => !getObject(storeOf(world), 'services', service))
+        .map(({ service, address }) => ({ object: `Service ${service}`, says: `it is gone, and ${address} is not` })),
+  }),
+]

@@ -1,0 +1,31 @@
+/** What is true of StatefulSets in every cluster that works. */
+import type { Pod, StatefulSet } from '../../api/types.generated.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { isInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
+import { isAvailablePod } from '../../controllers/statefulset/situation.ts'
+import { listObjects, objectsByIndex } from '../../etcd/store.ts'
+import { minutes } from '../../std/time.ts'
+import { eventually, type Property, type Violation } from '../property.ts'
+
+/** One that does not get ready keeps those after it from being made, so only a set whose Pods are all well is held to its word. */
+function unlikeWanted(world: World, set: StatefulSet): readonly Violation[] {
+  const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid) as unknown as readonly Pod[]
+  const wanted = set.spec.replicas ?? 1
+  const isWanted = (pod: Pod): boolean => isInRange(set, ordinalOf(set, pod) ?? -1)
+  if ((pods.length === wanted && pods.every(isWanted)) || !pods.every((pod) => isAvailablePod(set, pod, world.now)))
+    return []
+  const names = pods.map(({ metadata }) => metadata.name).join(', ') || 'none'
+  const object = `StatefulSet ${set.metadata.namespace}/${set.metadata.name}`
+  return [{ object, says: `it wants ${wanted} Pods, all that it has are well, and they are ${names}` }]
+}
+
+export const statefulSetProperties: readonly Property[] = [
+  eventually('every StatefulSet whose Pods are well has each of them that it wants, and no other', {
+    because: 'a member of a cluster that is missing, or one too many, can cost it its majority',
+    within: minutes(8),
+    broken: (world) =>
+      (listObjects(storeOf(world), 'statefulsets.apps') as unknown as readonly StatefulSet[])
+        .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+        .flatMap((set) => unlikeWanted(world, set)),
+  }),
+]

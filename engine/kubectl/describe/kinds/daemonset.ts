@@ -1,0 +1,33 @@
+/** What `kubectl describe daemonset` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { treeAt } from '../../../std/tree.ts'
+import { type Describe, eventsAbout } from '../describer.ts'
+import { podTemplateText } from '../pod-template.ts'
+import { annotationsText, eventLines, field, labelLines, labelSelectorText, labelText, mapAt, textAt } from '../text.ts'
+import { podsStatusText } from './replicaset.ts'
+
+/** Lines that stand in no column. */
+const COUNTS: readonly (readonly [string, string])[] = [
+  ['Desired Number of Nodes Scheduled', 'desiredNumberScheduled'],
+  ['Current Number of Nodes Scheduled', 'currentNumberScheduled'],
+  ['Number of Nodes Scheduled with Up-to-date Pods', 'updatedNumberScheduled'],
+  ['Number of Nodes Scheduled with Available Pods', 'numberAvailable'],
+  ['Number of Nodes Misscheduled', 'numberMisscheduled'],
+]
+
+export const describeDaemonSet: Describe = (request) => {
+  const { object, nowUnix } = request
+  const pods = podsStatusText(request)
+  return [
+    field('Name', textAt(object, 'metadata', 'name')),
+    field('Namespace', textAt(object, 'metadata', 'namespace')),
+    field('Selector', labelSelectorText(mapAt(object, 'spec', 'selector'))),
+    field('Node-Selector', labelText(treeAt(object, 'spec', 'template', 'spec', 'nodeSelector'))),
+    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
+    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    ...COUNTS.map(([title, count]) => `${title}: ${textAt(object, 'status', count) || 0}\n`),
+    field('Pods Status', pods),
+    podTemplateText(mapAt(object, 'spec', 'template')),
+    eventLines(eventsAbout(request), nowUnix),
+  ].join('')
+}

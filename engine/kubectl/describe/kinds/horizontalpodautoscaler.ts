@@ -1,0 +1,96 @@
+/** What `kubectl describe hpa` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { isMap, type TreeMap } from '../../../std/tree.ts'
+import { type Describe, eventsAbout } from '../describer.ts'
+import { eventLines, field, headText, line, listAt, longTime, mapAt, orUnset, textAt } from '../text.ts'
+
+type Titles = (metric: TreeMap, target: string) => string
+
+/** What is measured, by where it comes from; `target` is the field that says how much. */
+const TITLES: Readonly<Record<string, Titles>> = {
+  external: (metric, target) => `"${textAt(metric, 'metric', 'name')}" (${kindOfTarget(target)})`,
+  pods: (metric) => `"${textAt(metric, 'metric', 'name')}" on pods`,
+  object: (metric, target) => {
+    const [kind, name] = ['kind', 'name'].map((part) => textAt(metric, 'describedObject', part))
+    return `"${textAt(metric, 'metric', 'name')}" on ${kind}/${name} (${kindOfTarget(target)})`
+  },
+  resource: (metric, target) => `resource ${textAt(metric, 'name')} on pods${shareText(target)}`,
+  containerResource: (metric, target) =>
+    `resource ${textAt(metric, 'name')} of container "${textAt(metric, 'container')}" on pods${shareText(target)}`,
+}
+
+const kindOfTarget = (target: string): string => (target === 'averageValue' ? 'target average value' : 'target value')
+
+const shareText = (target: string): string => (target === 'averageUtilization' ? '  (as a percentage of request)' : '')
+
+/** Of an object's metric the type counts, even where another field holds the amount. */
+function targetField(source: string, target: TreeMap): string {
+  if (source === 'object') return target.type === 'AverageValue' ? 'averageValue' : 'value'
+  return ['averageUtilization', 'averageValue'].find((name) => textAt(target, name)) ?? 'value'
+}
+
+function amountText(current: TreeMap, target: string): string {
+  const amount = textAt(current, target)
+  if (!amount) return '<unknown>'
+  return target === 'averageUtilization' ? `${amount}% (${textAt(current, 'averageValue')})` : amount
+}
+
+function metricText(metric: TreeMap, status: TreeMap | undefined): string {
+  const source = Object.keys(TITLES).find((name) => isMap(metric[name]))
+  if (!source) return line(1, `<unknown metric type "${textAt(metric, 'type')}">`)
+  const about = mapAt(metric, source)
+  const target = targetField(source, mapAt(about, 'target'))
+  const current = amountText(mapAt(status, source, 'current'), target)
+  const wanted = (textAt(about, 'target', target) || '<nil>') + (target === 'averageUtilization' ? '%' : '')
+  return line(1, `${TITLES[source]!(about, target)}:\t${current} / ${wanted}`)
+}
+
+function directionText(title: string, rules: unknown): string {
+  if (!isMap(rules)) return ''
+  const window = textAt(rules, 'stabilizationWindowSeconds')
+  const policies = listAt(rules, 'policies').map((policy) =>
+    line(
+      3,
+      `- Type: ${textAt(policy, 'type')}\tValue: ${textAt(policy, 'value')}\tPeriod: ${textAt(policy, 'periodSeconds')} seconds`,
+    ),
+  )
+  return [
+    line(1, `${title}:`),
+    window ? line(2, `Stabilization Window: ${window} seconds`) : '',
+    policies.length ? line(2, `Select Policy: ${textAt(rules, 'selectPolicy') || 'Max'}`) + line(2, 'Policies:') : '',
+    ...policies,
+  ].join('')
+}
+
+function behaviorText(behavior: unknown): string {
+  if (!isMap(behavior)) return ''
+  return `Behavior:\n${directionText('Scale Up', behavior.scaleUp)}${directionText('Scale Down', behavior.scaleDown)}`
+}
+
+function conditionsText(conditions: readonly TreeMap[]): string {
+  if (conditions.length === 0) return ''
+  const rows = conditions.map((one) =>
+    line(1, ['type', 'status', 'reason', 'message'].map((name) => textAt(one, name)).join('\t')),
+  )
+  return `Conditions:\n  Type\tStatus\tReason\tMessage\n  ----\t------\t------\t-------\n${rows.join('')}`
+}
+
+export const describeAutoscaler: Describe = (request) => {
+  const { object, nowUnix } = request
+  const [kind, name] = ['kind', 'name'].map((part) => textAt(object, 'spec', 'scaleTargetRef', part))
+  const current = listAt(object, 'status', 'currentMetrics')
+  const replicas = (part: string): string => textAt(object, 'status', part) || '0'
+  return [
+    headText(object),
+    field('CreationTimestamp', longTime(textAt(object, 'metadata', 'creationTimestamp'))),
+    field('Reference', `${kind}/${name}`),
+    field('Metrics', '( current / target )'),
+    ...listAt(object, 'spec', 'metrics').map((metric, index) => metricText(metric, current[index])),
+    field('Min replicas', orUnset(textAt(object, 'spec', 'minReplicas'))),
+    field('Max replicas', textAt(object, 'spec', 'maxReplicas')),
+    behaviorText(mapAt(object, 'spec').behavior),
+    field(`${kind} pods`, `${replicas('currentReplicas')} current / ${replicas('desiredReplicas')} desired`),
+    conditionsText(listAt(object, 'status', 'conditions')),
+    eventLines(eventsAbout(request), nowUnix),
+  ].join('')
+}

@@ -1,0 +1,23 @@
+/** What `kubectl describe ingressclass` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { isMap, treeAt } from '../../../std/tree.ts'
+import { type Describe, eventsAbout } from '../describer.ts'
+import { clusterHeadText, eventLines, field, line, textAt } from '../text.ts'
+
+export const describeIngressClass: Describe = (request) => {
+  const { object, nowUnix } = request
+  const parameters = treeAt(object, 'spec', 'parameters')
+  return [
+    clusterHeadText(object),
+    field('Controller', textAt(object, 'spec', 'controller')),
+    ...(isMap(parameters)
+      ? [
+          'Parameters:\n',
+          parameters.apiGroup ? line(1, `APIGroup:\t${textAt(parameters, 'apiGroup')}`) : '',
+          line(1, `Kind:\t${textAt(parameters, 'kind')}`),
+          line(1, `Name:\t${textAt(parameters, 'name')}`),
+        ]
+      : []),
+    eventLines(eventsAbout(request), nowUnix),
+  ].join('')
+}

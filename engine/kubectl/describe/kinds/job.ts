@@ -1,0 +1,57 @@
+/** What `kubectl describe job` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { humanDuration } from '../../../std/human-duration.ts'
+import { parseUnix } from '../../../std/time.ts'
+import type { TreeMap } from '../../../std/tree.ts'
+import { type Describe, eventsAbout } from '../describer.ts'
+import { podTemplateText } from '../pod-template.ts'
+import { controlledBy, eventLines, field, headText, labelSelectorText, longTime, mapAt, textAt } from '../text.ts'
+
+/** The line, if there is anything to say. */
+const said = (title: string, text: string): string => (text ? field(title, text) : '')
+
+/** What was not said counts as its default. */
+const SPEC: readonly (readonly [title: string, name: string])[] = [
+  ['Parallelism', 'parallelism'],
+  ['Completions', 'completions'],
+  ['Completion Mode', 'completionMode'],
+  ['Suspend', 'suspend'],
+  ['Backoff Limit', 'backoffLimit'],
+  ['TTL Seconds After Finished', 'ttlSecondsAfterFinished'],
+]
+
+function timeLines(object: TreeMap): string {
+  const [start, end] = [textAt(object, 'status', 'startTime'), textAt(object, 'status', 'completionTime')]
+  const deadline = textAt(object, 'spec', 'activeDeadlineSeconds')
+  return [
+    start && field('Start Time', longTime(start)),
+    end && field('Completed At', longTime(end)),
+    start && end && field('Duration', humanDuration(parseUnix(end)! - parseUnix(start)!)),
+    deadline && field('Active Deadline Seconds', `${deadline}s`),
+  ].join('')
+}
+
+function podLines(object: TreeMap): string {
+  const count = (name: string): string => textAt(object, 'status', name) || '0'
+  // Who never counted has not looked at the Job yet.
+  const ready = textAt(object, 'status', 'ready') === '' ? '' : ` (${count('ready')} Ready)`
+  const pods = `${count('active')} Active${ready} / ${count('succeeded')} Succeeded / ${count('failed')} Failed`
+  const indexes = textAt(object, 'status', 'completedIndexes')
+  const isIndexed = textAt(object, 'spec', 'completionMode') === 'Indexed'
+  return field('Pods Statuses', pods) + (isIndexed ? field('Completed Indexes', indexes || '<none>') : '')
+}
+
+export const describeJob: Describe = (request) => {
+  const { object, nowUnix } = request
+  return [
+    headText(object, field('Selector', labelSelectorText(mapAt(object, 'spec', 'selector')))),
+    controlledBy(object),
+    ...SPEC.map(([title, name]) =>
+      said(title, textAt(object, 'spec', name) || (name === 'completions' ? '<unset>' : '')),
+    ),
+    timeLines(object),
+    podLines(object),
+    podTemplateText(mapAt(object, 'spec', 'template')),
+    eventLines(eventsAbout(request), nowUnix),
+  ].join('')
+}

@@ -1,0 +1,62 @@
+/** What `kubectl describe pv` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { accessModesText } from '../../../kinds/core/persistentvolume/access-modes.ts'
+import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
+import { type Describe, eventsAbout } from '../describer.ts'
+import {
+  annotationsText,
+  eventLines,
+  field,
+  finalizersText,
+  labelLines,
+  line,
+  listAt,
+  mapAt,
+  phaseText,
+  termText,
+  textAt,
+} from '../text.ts'
+import { sourceLines } from '../volumes.ts'
+
+function expressionText(expression: TreeMap): string {
+  const values = listAt(expression, 'values').join(', ')
+  return `${textAt(expression, 'key')} ${textAt(expression, 'operator').toLowerCase()}${values && ` [${values}]`}`
+}
+
+function affinityText(object: TreeMap): string {
+  const required = treeAt(object, 'spec', 'nodeAffinity', 'required')
+  if (!isMap(required)) return field('Node Affinity', '<none>')
+  const terms = listAt(required, 'nodeSelectorTerms').map((term, index) =>
+    termText(2, index, listAt(term, 'matchExpressions').map(expressionText)),
+  )
+  return `Node Affinity:\t\n  Required Terms:\t${terms.length ? '\n' : '<none>\n'}${terms.join('')}`
+}
+
+/** A source that only volumes of the cluster have. */
+const sourceText = (spec: TreeMap): string =>
+  isMap(spec.local)
+    ? line(2, 'Type:\tLocalVolume (a persistent volume backed by local storage on a node)') +
+      line(2, `Path:\t${textAt(spec.local, 'path')}`)
+    : sourceLines(spec)
+
+export const describePersistentVolume: Describe = (request) => {
+  const { object, nowUnix } = request
+  const [namespace, claim] = ['namespace', 'name'].map((name) => textAt(object, 'spec', 'claimRef', name))
+  return [
+    field('Name', textAt(object, 'metadata', 'name')),
+    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
+    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    finalizersText(object),
+    field('StorageClass', textAt(object, 'spec', 'storageClassName')),
+    field('Status', phaseText(object, nowUnix)),
+    field('Claim', claim && `${namespace}/${claim}`),
+    field('Reclaim Policy', textAt(object, 'spec', 'persistentVolumeReclaimPolicy')),
+    field('Access Modes', accessModesText(listAt(object, 'spec', 'accessModes').map(String))),
+    field('VolumeMode', textAt(object, 'spec', 'volumeMode')),
+    field('Capacity', textAt(object, 'spec', 'capacity', 'storage')),
+    affinityText(object),
+    field('Message', textAt(object, 'status', 'message')),
+    `Source:\n${sourceText(mapAt(object, 'spec'))}`,
+    eventLines(eventsAbout(request), nowUnix),
+  ].join('')
+}

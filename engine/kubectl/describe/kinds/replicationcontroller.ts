@@ -1,0 +1,22 @@
+/** What `kubectl describe replicationcontroller` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+import { type Describe, eventsAbout } from '../describer.ts'
+import { podTemplateText } from '../pod-template.ts'
+import { eventLines, field, headText, labelText, listAt, mapAt, reasonConditions, textAt } from '../text.ts'
+import { podsStatusText } from './replicaset.ts'
+
+export const describeReplicationController: Describe = (request) => {
+  const { object, nowUnix } = request
+  const selector = labelText(mapAt(object, 'spec', 'selector'))
+  const pods = podsStatusText(request, selector)
+  return [
+    headText(object, field('Selector', selector)),
+    field(
+      'Replicas',
+      `${textAt(object, 'status', 'replicas') || 0} current / ${textAt(object, 'spec', 'replicas')} desired`,
+    ),
+    field('Pods Status', pods),
+    podTemplateText(mapAt(object, 'spec', 'template')),
+    reasonConditions(listAt(object, 'status', 'conditions')),
+    eventLines(eventsAbout(request), nowUnix),
+  ].join('')
+}

@@ -1,0 +1,41 @@
+/** What `kubectl describe quota` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { sortedKeysOf, type TreeMap } from '../../../std/tree.ts'
+import type { Describe } from '../describer.ts'
+import { field, line, listAt, mapAt, textAt } from '../text.ts'
+
+const SCOPES: Readonly<Record<string, string>> = {
+  Terminating:
+    'Matches all pods that have an active deadline. These pods have a limited lifespan on a node before being actively terminated by the system.',
+  NotTerminating:
+    'Matches all pods that do not have an active deadline. These pods usually include long running pods whose container command is not expected to terminate.',
+  BestEffort:
+    'Matches all pods that do not have resource requirements set. These pods have a best effort quality of service.',
+  NotBestEffort:
+    'Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.',
+}
+
+/** The scopes, and what each of them says, after a bullet. */
+export function scopesText(quota: TreeMap, level: number, bullet: string): string {
+  const scopes = listAt(quota, 'spec', 'scopes').map(String).sort()
+  if (scopes.length === 0) return ''
+  const texts = scopes.flatMap((scope) => SCOPES[scope] ?? [])
+  return line(level, `Scopes:\t${scopes.join(', ')}`) + texts.map((text) => line(level, `${bullet} ${text}`)).join('')
+}
+
+/** What is used of what there may be, a resource a line. */
+export function usageLines(quota: TreeMap, level: number): string {
+  const hard = mapAt(quota, 'status', 'hard')
+  return sortedKeysOf(hard)
+    .map((name) => line(level, `${name}\t${textAt(quota, 'status', 'used', name)}\t${textAt(hard, name)}`))
+    .join('')
+}
+
+export const describeResourceQuota: Describe = ({ object }) =>
+  [
+    field('Name', textAt(object, 'metadata', 'name')),
+    field('Namespace', textAt(object, 'metadata', 'namespace')),
+    scopesText(object, 0, ' *'),
+    'Resource\tUsed\tHard\n--------\t----\t----\n',
+    usageLines(object, 0),
+  ].join('')

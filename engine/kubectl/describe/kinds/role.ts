@@ -1,0 +1,72 @@
+/**
+ * What `kubectl describe role` shows: a line for each resource, with all that may be done to it, however the rules are cut.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, staging/src/k8s.io/kubectl/pkg/util/rbac/rbac.go
+ */
+
+import type { TreeMap } from '../../../std/tree.ts'
+import type { Describe } from '../describer.ts'
+import { clusterHeadText, line, listAt } from '../text.ts'
+
+interface Row {
+  readonly resource: string
+  readonly group: string
+  readonly url: string
+  readonly name: string
+  readonly verbs: readonly string[]
+}
+
+const textsAt = (rule: TreeMap, name: string): readonly string[] => listAt(rule, name).map(String)
+
+/** A row for each resource, name and verb. */
+function rowsOf(rule: TreeMap): readonly Row[] {
+  const names = textsAt(rule, 'resourceNames')
+  const verbs = textsAt(rule, 'verbs')
+  const resources = textsAt(rule, 'apiGroups').flatMap((group) =>
+    textsAt(rule, 'resources').flatMap((resource) =>
+      verbs.flatMap((verb) =>
+        (names.length ? names : ['']).map((name) => ({ resource, group, url: '', name, verbs: [verb] })),
+      ),
+    ),
+  )
+  const urls = textsAt(rule, 'nonResourceURLs').flatMap((url) =>
+    verbs.map((verb) => ({ resource: '', group: '', url, name: '', verbs: [verb] })),
+  )
+  return [...resources, ...urls]
+}
+
+/** Rows about the same become one; paths stay apart. */
+function merged(rows: readonly Row[]): readonly Row[] {
+  const found = new Map<string, Row>()
+  for (const row of rows) {
+    const key = row.url ? `${row.url} ${row.verbs}` : [row.group, row.resource, row.name].join(' ')
+    const known = found.get(key)
+    found.set(key, known ? { ...known, verbs: [...new Set([...known.verbs, ...row.verbs])] } : row)
+  }
+  return [...found.values()]
+}
+
+/** Upstream sorts rules by how Go prints them, which begins with the verbs. */
+const orderOf = ({ verbs, group, resource, name, url }: Row): string =>
+  `[${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${url}]`
+
+const inOrder = (a: Row, b: Row): number => {
+  const [left, right] = [orderOf(a), orderOf(b)]
+  return left < right ? -1 : left > right ? 1 : 0
+}
+
+function resourceText({ resource, group }: Row): string {
+  const [name, part] = resource.split('/')
+  return `${name}${group ? `.${group}` : ''}${part ? `/${part}` : ''}`
+}
+
+export const describeRole: Describe = ({ object }) =>
+  [
+    clusterHeadText(object),
+    'PolicyRule:\n',
+    line(1, 'Resources\tNon-Resource URLs\tResource Names\tVerbs'),
+    line(1, '---------\t-----------------\t--------------\t-----'),
+    ...[...merged(listAt(object, 'rules').flatMap(rowsOf))]
+      .sort(inOrder)
+      .map((row) => line(1, `${resourceText(row)}\t[${row.url}]\t[${row.name}]\t[${row.verbs.join(' ')}]`)),
+  ].join('')

@@ -1,0 +1,15 @@
+/** What `kubectl describe rolebinding` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+import type { Describe } from '../describer.ts'
+import { clusterHeadText, line, listAt, textAt } from '../text.ts'
+
+export const describeRoleBinding: Describe = ({ object }) =>
+  [
+    clusterHeadText(object),
+    'Role:\n',
+    line(1, `Kind:\t${textAt(object, 'roleRef', 'kind')}`),
+    line(1, `Name:\t${textAt(object, 'roleRef', 'name')}`),
+    'Subjects:\n  Kind\tName\tNamespace\n  ----\t----\t---------\n',
+    ...listAt(object, 'subjects').map((subject) =>
+      line(1, ['kind', 'name', 'namespace'].map((name) => textAt(subject, name)).join('\t')),
+    ),
+  ].join('')

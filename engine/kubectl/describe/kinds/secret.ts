@@ -1,0 +1,19 @@
+/** What `kubectl describe secret` shows: sizes, not values. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { base64Length, textOfBase64 } from '../../../std/base64.ts'
+import type { Describe } from '../describer.ts'
+import { field, headText, mapAt, textAt } from '../text.ts'
+
+const TOKEN_TYPE = 'kubernetes.io/service-account-token'
+
+export const describeSecret: Describe = ({ object }) => {
+  const data = mapAt(object, 'data')
+  const isToken = object.type === TOKEN_TYPE
+  const rows = Object.keys(data)
+    .sort()
+    .map((key) => {
+      const value = textAt(data, key)
+      return field(key, isToken && key === 'token' ? textOfBase64(value) : `${base64Length(value)} bytes`)
+    })
+  return `${headText(object)}\nType:\t${textAt(object, 'type')}\n\nData\n====\n${rows.join('')}`
+}

@@ -1,0 +1,44 @@
+/** What `kubectl describe storageclass` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+
+import { type TreeMap, treeAt } from '../../../std/tree.ts'
+import { type Describe, eventsAbout } from '../describer.ts'
+import { eventLines, field, labelText, line, listAt, printBool, termText, textAt } from '../text.ts'
+
+const DEFAULTS = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class']
+
+function mountText(options: readonly unknown[]): string {
+  if (options.length === 0) return field('MountOptions', '<none>')
+  return `MountOptions:\n${options.map((option) => line(1, String(option))).join('')}`
+}
+
+function topologiesText(terms: readonly TreeMap[]): string {
+  const texts = terms.map((term, index) =>
+    termText(
+      1,
+      index,
+      listAt(term, 'matchLabelExpressions').map(
+        (one) => `${textAt(one, 'key')} in [${listAt(one, 'values').join(', ')}]`,
+      ),
+    ),
+  )
+  return texts.length ? `AllowedTopologies:\t\n${texts.join('')}` : ''
+}
+
+export const describeStorageClass: Describe = (request) => {
+  const { object, nowUnix } = request
+  const isDefault = DEFAULTS.some((name) => textAt(object, 'metadata', 'annotations', name) === 'true')
+  const { allowVolumeExpansion: expansion } = object
+  return [
+    field('Name', textAt(object, 'metadata', 'name')),
+    field('IsDefaultClass', isDefault ? 'Yes' : 'No'),
+    field('Annotations', labelText(treeAt(object, 'metadata', 'annotations'))),
+    field('Provisioner', textAt(object, 'provisioner')),
+    field('Parameters', labelText(object.parameters)),
+    field('AllowVolumeExpansion', expansion === undefined ? '<unset>' : printBool(expansion)),
+    mountText(listAt(object, 'mountOptions')),
+    field('ReclaimPolicy', textAt(object, 'reclaimPolicy')),
+    field('VolumeBindingMode', textAt(object, 'volumeBindingMode')),
+    topologiesText(listAt(object, 'allowedTopologies')),
+    eventLines(eventsAbout(request), nowUnix),
+  ].join('')
+}
