@@ -2,10 +2,10 @@
  * `kubefold explore`: searches for a run that violates a cluster property. Each run injects random faults and user actions, then repairs
  * the faults and waits for recovery. A counterexample is shrunk and printed so that it can be replayed.
  */
-import { calmIn, deedsIn, sceneOf } from '../engine/check/arbitraries.ts'
-import { PROPERTIES } from '../engine/check/cluster-properties.ts'
-import { type Property, sentenceOf } from '../engine/check/property.ts'
-import { type SearchReport, search } from '../engine/check/search.ts'
+import { calmIn, deedsIn, sceneOf } from '../engine/check/properties/arbitraries.ts'
+import { PROPERTIES } from '../engine/check/properties/cluster.ts'
+import { type Property, sentenceOf } from '../engine/check/properties/property.ts'
+import { type SearchReport, search } from '../engine/check/properties/search.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { DEPLOYMENTS, initialHistory, sharedRun } from './explore/history.ts'
 import { type Exploration, explorationJson, explorationText } from './explore/report.ts'

@@ -3,7 +3,7 @@
  * prints is what stands there. `$ command` is typed, `> more` goes on with it, `+30s` lets time pass, `# remarks` are kept as they are.
  */
 import { act, run, runUntil } from '../engine/cluster/run.ts'
-import { isAtPrompt } from '../engine/cluster/terminal.ts'
+import { isAtPrompt } from '../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../engine/cluster/world.ts'
 import { parseDuration } from '../engine/std/duration.ts'
 import { lastKey, sortedValues } from '../engine/std/sorted.ts'

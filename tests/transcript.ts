@@ -7,7 +7,7 @@
  *     pod/web created
  *     +10s
  */
-import { askedWith, TYPED_INSIDE } from '../engine/cluster/terminal.ts'
+import { askedWith, TYPED_INSIDE } from '../engine/cluster/terminal/terminal.ts'
 import { terminalOf } from '../engine/cluster/world.ts'
 import { type Cluster, minutes, seconds } from '../engine/index.ts'
 import { lastKey, sortedEntries } from '../engine/std/sorted.ts'

@@ -1,6 +1,6 @@
 /** The initial world of a run, a cluster with one Deployment, as a history that the playground can replay. */
-import { calmIn, sceneOf } from '../../engine/check/arbitraries.ts'
-import type { Found } from '../../engine/check/search.ts'
+import { calmIn, sceneOf } from '../../engine/check/properties/arbitraries.ts'
+import type { Found } from '../../engine/check/properties/search.ts'
 import { beginHistory, doNow, type History, passTime, type Shared, sharedFrom } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/named.ts'
 import { type Millis, minutes } from '../../engine/std/time.ts'

@@ -1,6 +1,6 @@
 /** The result of `kubefold explore`, as text and as JSON. */
-import { type Property, sentenceOf } from '../../engine/check/property.ts'
-import { type SearchReport, tell } from '../../engine/check/search.ts'
+import { type Property, sentenceOf } from '../../engine/check/properties/property.ts'
+import { type SearchReport, tell } from '../../engine/check/properties/search.ts'
 import type { Shared } from '../../engine/cluster/history.ts'
 import { linkFor } from '../../lessons/site/page/link.ts'
 import { columns } from '../command.ts'

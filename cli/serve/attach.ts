@@ -7,7 +7,7 @@
 import type { WebSocket } from 'ws'
 import { isStatus } from '../../engine/api/status.ts'
 import type { Pod } from '../../engine/api/types.generated.ts'
-import type { KubeletQuestion } from '../../engine/apiserver/doors/kubelet.ts'
+import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
 import { logText, uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { getObject } from '../../engine/etcd/store.ts'

@@ -5,7 +5,7 @@
  * Left out: the size of the terminal.
  */
 import type { WebSocket } from 'ws'
-import type { KubeletQuestion } from '../../engine/apiserver/doors/kubelet.ts'
+import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
 import { uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { machineOf } from '../../engine/cluster/world.ts'

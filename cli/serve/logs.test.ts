@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { KubeletQuestion } from '../../engine/apiserver/doors/kubelet.ts'
+import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
 import { run } from '../../engine/cluster/run.ts'
 import { cluster, seconds, type World } from '../../engine/index.ts'
 import type { LiveWorld } from '../live-world.ts'

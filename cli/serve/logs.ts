@@ -1,7 +1,7 @@
 /** A container's log over HTTP: all of it at once, or, followed, what is printed from then on until the container ends. */
 import type { ServerResponse } from 'node:http'
 import { isStatus } from '../../engine/api/status.ts'
-import type { KubeletQuestion } from '../../engine/apiserver/doors/kubelet.ts'
+import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
 import { follows, logOptions, logText, uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { recordIn } from '../../engine/machine/kubelet/resting-pod.ts'

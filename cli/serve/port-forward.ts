@@ -8,7 +8,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { WebSocket } from 'ws'
-import type { KubeletQuestion } from '../../engine/apiserver/doors/kubelet.ts'
+import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
 import { askServer } from '../../engine/cluster/asking-servers.ts'
 import { uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import { machineOf } from '../../engine/cluster/world.ts'

@@ -6,7 +6,7 @@
 import { createInterface, type Interface } from 'node:readline'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { act } from '../../engine/cluster/run.ts'
-import { promptOf } from '../../engine/cluster/terminal.ts'
+import { promptOf } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { complete } from '../../lessons/site/worker/complete.ts'
 import type { LiveWorld } from '../live-world.ts'

@@ -1,7 +1,7 @@
 /** Runs a script in the terminal of a world as fast as possible, and prints the transcript. */
 
 import { act, run } from '../../engine/cluster/run.ts'
-import { promptOf, waitsForLine } from '../../engine/cluster/terminal.ts'
+import { promptOf, waitsForLine } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { nextDue } from '../../engine/std/agenda.ts'
 import { hours, type Millis } from '../../engine/std/time.ts'

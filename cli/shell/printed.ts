@@ -1,5 +1,5 @@
 /** Reads the state and the new output of the simulated terminal. */
-import { askedWith, isAtPrompt, type PrintedText } from '../../engine/cluster/terminal.ts'
+import { askedWith, isAtPrompt, type PrintedText } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { lastKey, sortedEntries } from '../../engine/std/sorted.ts'
 

@@ -2,7 +2,7 @@
  * Parses a shell script: commands, `+30s` to advance time, `^C` and `^D` for those keys, and `#` comments. If any line starts with `$ `,
  * the text is a transcript: only the lines with a prompt are commands, and the output between them is ignored.
  */
-import { TYPED_INSIDE } from '../../engine/cluster/terminal.ts'
+import { TYPED_INSIDE } from '../../engine/cluster/terminal/terminal.ts'
 import { parseDuration } from '../../engine/std/duration.ts'
 import type { Millis } from '../../engine/std/time.ts'
 

@@ -7,7 +7,6 @@
  */
 import { type KubeObject, keyFor } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
-import { doorFor } from './doors/doors.ts'
 import type { Exchange } from './exchange.ts'
 import { PLANS, run } from './plans.ts'
 import { methodNotAllowed, noSuchResource } from './refusals.ts'
@@ -15,6 +14,7 @@ import type { ObjectList, Request, Response } from './request.ts'
 import { type Resource, resourceIn, servedIn } from './resources.ts'
 import { type ApiServer, type AtServer, countingName, withStore } from './server.ts'
 import { shortWay } from './short-way.ts'
+import { doorFor } from './subresources/doors.ts'
 import { requests } from './versions.ts'
 
 const NO_WARNINGS: readonly string[] = []

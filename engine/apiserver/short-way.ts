@@ -21,7 +21,6 @@ import { type KubeObject, keyFor, type ObjectMeta, type ResourceName } from '../
 import { getObject, nextVersion, put } from '../etcd/store.ts'
 import { timestamp } from '../std/time.ts'
 import { bindAtOnce } from './bound-pod.ts'
-import { hear, isSaid } from './doors/saying.ts'
 import { indexRules } from './indexes.ts'
 import type { Foreseen, Request, Response } from './request.ts'
 import { type Resource, shapeOf } from './resources.ts'
@@ -29,6 +28,7 @@ import { type ApiServer, type AtServer, withStore } from './server.ts'
 import { mayDoItsWork } from './stages/authorize.ts'
 import { AS_WRITTEN, managerOfWrite } from './stages/own.ts'
 import { changesNothing } from './stages/persist.ts'
+import { hear, isSaid } from './subresources/saying.ts'
 import { withAllFields } from './versions.ts'
 
 /** What is stored, of which somebody owns something. */

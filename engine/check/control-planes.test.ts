@@ -5,9 +5,9 @@ import { HOME_FILES } from '../cluster/presets/named.ts'
 import { act, settle } from '../cluster/run.ts'
 import '../parts/index.ts'
 import { minutes } from '../std/time.ts'
-import { calmIn, deedsIn, sceneOf } from './arbitraries.ts'
-import { PROPERTIES } from './cluster-properties.ts'
-import { search, tell } from './search.ts'
+import { calmIn, deedsIn, sceneOf } from './properties/arbitraries.ts'
+import { PROPERTIES } from './properties/cluster.ts'
+import { search, tell } from './properties/search.ts'
 
 const begun = stackedCluster({ controlPlanes: 3, workers: 2, files: HOME_FILES })
 const applied = act(begun, { type: 'line/entered', terminal: 'main', line: 'kubectl apply -f web.yaml' })

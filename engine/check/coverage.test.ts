@@ -4,10 +4,10 @@ import '../parts/index.ts'
 import { presetWorld } from '../cluster/presets/named.ts'
 import { act, run } from '../cluster/run.ts'
 import { minutes } from '../std/time.ts'
-import { calmIn, deedsIn, sceneOf } from './arbitraries.ts'
-import { PROPERTIES } from './cluster-properties.ts'
-import { sentenceOf } from './property.ts'
-import { search, tell } from './search.ts'
+import { calmIn, deedsIn, sceneOf } from './properties/arbitraries.ts'
+import { PROPERTIES } from './properties/cluster.ts'
+import { sentenceOf } from './properties/property.ts'
+import { search, tell } from './properties/search.ts'
 
 const RUNS = 30
 

@@ -6,8 +6,8 @@
  */
 
 import type { Status } from '../api/status.ts'
-import { type KubeletQuestion, silentKubelet } from '../apiserver/doors/kubelet.ts'
 import { badRequest } from '../apiserver/refusals.ts'
+import { type KubeletQuestion, silentKubelet } from '../apiserver/subresources/kubelet.ts'
 import { getObject } from '../etcd/store.ts'
 import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../machine/kubelet/resting-pod.ts'

@@ -13,7 +13,7 @@ import { deleteSorted, firstSorted, getSorted, setSorted } from '../std/sorted.t
 import { seconds } from '../std/time.ts'
 import { later } from './control.ts'
 import type { CloudDeed } from './fact.ts'
-import { onFault, withFaults } from './faults.ts'
+import { onFault, withFaults } from './faults/faults.ts'
 import { keepDisk } from './kept-disks.ts'
 import { nodes } from './presets/cluster.ts'
 import { inCloud } from './presets/in-cloud.ts'

@@ -1,7 +1,7 @@
 /** Requests that the API server makes itself: those that it passes on to a web server in a Pod, and its questions to webhooks at an address. */
 import { failure, type Status } from '../api/status.ts'
 import type { WebhookQuestion } from '../apiserver/admission/policies/webhooks.ts'
-import type { ProxiedRequest, ProxyAnswer, ProxyQuestion } from '../apiserver/doors/proxy.ts'
+import type { ProxiedRequest, ProxyAnswer, ProxyQuestion } from '../apiserver/subresources/proxy.ts'
 import { getObject } from '../etcd/store.ts'
 import { DIALLED } from '../machine/images/http-clients.ts'
 import { type HttpRequest, type HttpResponse, isFetchFailure } from '../machine/images/program.ts'

@@ -11,12 +11,12 @@ import { onAskArrived, onCohortDelivered, onMachineFact, onSchedulerFact } from 
 import { configureImages } from './configure-images.ts'
 import { onControllerFact } from './control.ts'
 import type { Fact } from './fact.ts'
-import { onFault } from './faults.ts'
+import { onFault } from './faults/faults.ts'
 import type { World } from './world.ts'
 
 const frontDoor = part<typeof import('./front-door.ts')>('front-door')
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const person = part<typeof import('./person.ts')>('person')
+const person = part<typeof import('./terminal/person.ts')>('person')
 
 function happen(world: World, fact: Fact): World {
   switch (fact.type) {

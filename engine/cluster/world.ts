@@ -20,7 +20,7 @@ import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/slice.ts'
 import type { Fact } from './fact.ts'
 import type { Page } from './internet.ts'
-import type { Terminal } from './terminal.ts'
+import type { Terminal } from './terminal/terminal.ts'
 
 /** What several clients of the same kind have seen. They share one cursor until a fault tells one of them apart. */
 export interface Cohort {

@@ -10,13 +10,13 @@ import type { Millis } from '../std/time.ts'
 import { isMap, sameTree, type TreeMap } from '../std/tree.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'
 import { type EndedProgram, type Ending, goOn, type Invocation, type Progress } from './command.ts'
+import { fieldValidationOf } from './commands/create/generator.ts'
 import { absolutePath, readFile } from './paths.ts'
 import { formatKyaml } from './printers/kyaml.ts'
 import { isRefusal, messageOf, type Refusal, refuse, severalRefusals } from './refusal.ts'
 import { complain, type Session, say } from './session.ts'
 import { namespaceOf, planTargets, type Target } from './targets.ts'
 import { validator } from './validation.ts'
-import { fieldValidationOf } from './verbs/create/generator.ts'
 
 /** Why an edit was not taken, as it stands above the object when it is shown again. */
 export interface Reason {

@@ -1,7 +1,8 @@
 /** Flags that many commands share. */
+
+import { fieldManagerFlag } from './commands/create/generator.ts'
 import type { Flags } from './flags.ts'
 import { DRY_RUN_FLAG, PRINT_FLAGS } from './printers/output.ts'
-import { fieldManagerFlag } from './verbs/create/generator.ts'
 
 export const SELECTOR_FLAG: Flags = {
   selector: {

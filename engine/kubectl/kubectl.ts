@@ -7,6 +7,7 @@
 import { goQuote } from '../std/go-text.ts'
 import type { Client } from './client.ts'
 import { type Command, type EndedProgram, type Ending, type Invocation, isGoingOn } from './command.ts'
+import { COMMANDS } from './commands/index.ts'
 import { completeLine } from './complete.ts'
 import { pluginCompleted } from './complete-plugin.ts'
 import { type FoundCommand, findCommand, firstWord } from './find-command.ts'
@@ -19,7 +20,6 @@ import { preferred } from './preferences.ts'
 import { exitCodeOf, isRefusal, type Refusal, refusalText, refuse, usageRefusal } from './refusal.ts'
 import { nothingSaid, type Session } from './session.ts'
 import { suggestions } from './suggest.ts'
-import { COMMANDS } from './verbs/index.ts'
 
 export type { Outcome, Running } from './outcome.ts'
 

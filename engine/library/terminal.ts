@@ -1,6 +1,6 @@
 /** Runs command lines: those of the caller, and the kubectl commands behind `logs` and `drain`. */
 import { act, runUntil } from '../cluster/run.ts'
-import { isAtPrompt, newTerminal, waitsForLine } from '../cluster/terminal.ts'
+import { isAtPrompt, newTerminal, waitsForLine } from '../cluster/terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../cluster/world.ts'
 import { hasSorted, lastKey, sortedEntries } from '../std/sorted.ts'
 import { hours, type Millis } from '../std/time.ts'

@@ -7,7 +7,7 @@
 import type { KubeObject } from '../api/object.ts'
 import { type LabelSelector, type Labels, matchesSelector, selectorOf } from '../api/selector.ts'
 import type { View } from '../client/controller.ts'
-import type { Looks } from './footprint.ts'
+import type { Looks } from './cache/footprint.ts'
 import type { PodAffinity, PodAffinityTerm, PreferredPods } from './objects.ts'
 
 const NO_TERMS: readonly PodAffinityTerm[] = []

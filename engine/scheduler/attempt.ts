@@ -5,19 +5,19 @@
  * Upstream: pkg/scheduler/schedule_one.go (schedulePod)
  */
 import { getSorted } from '../std/sorted.ts'
+import { placesOf } from './cache/places.ts'
+import type { Snapshot } from './cache/snapshot.ts'
+import { rememberingTallies } from './cache/tally.ts'
+import { searchOrder } from './cache/zones.ts'
 import type { Incoming } from './incoming.ts'
 import type { Judge, Verdict } from './judging.ts'
 import { seldom } from './late.ts'
 import { type Nominations, type Supposing, supposing } from './nominations.ts'
-import { placesOf } from './places.ts'
 import type { Cluster, Surroundings } from './plugin.ts'
 import { precedentFor, setPrecedent } from './precedent.ts'
 import type { Profile } from './profile.ts'
 import { rememberingJudge } from './remembering.ts'
 import { chooseBest, type Found, findFeasible, namedSlots, nodesToFind } from './search.ts'
-import type { Snapshot } from './snapshot.ts'
-import { rememberingTallies } from './tally.ts'
-import { searchOrder } from './zones.ts'
 
 /** What an attempt needs to know beside the Pod. */
 export interface Situation extends Surroundings {

@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/events.go, staging/src/k8s.io/kube-scheduler/framework/types.go
  */
 import type { KubeObject } from '../api/object.ts'
-import type { NodeFacts } from './node-facts.ts'
+import type { NodeFacts } from './cache/node-facts.ts'
 import type { Pod } from './objects.ts'
 
 export type NodeChange =

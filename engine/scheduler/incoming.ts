@@ -4,7 +4,7 @@
 import { type Key, keyOf } from '../api/object.ts'
 import { rememberedForAlike } from './alike.ts'
 import type { Amounts } from './amounts.ts'
-import { demandOf, type Load } from './load.ts'
+import { demandOf, type Load } from './cache/load.ts'
 import type { Pod } from './objects.ts'
 
 export interface Incoming {

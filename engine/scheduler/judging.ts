@@ -2,9 +2,10 @@
  * What the plugins of a profile say of nodes: first whether the Pod may go there, then how good each of the nodes is to
  * which it may. This is the plain way, in which all are asked every time; `remembering.ts` is the quick one.
  */
+
+import type { Place } from './cache/places.ts'
 import type { Incoming } from './incoming.ts'
 import type { Picked } from './picking.ts'
-import type { Place } from './places.ts'
 import type { AnyPlugin, Cluster, Scores } from './plugin.ts'
 import type { Profile, Weighted } from './profile.ts'
 import { isRefusal, type Refusal } from './refusal.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go
  */
-import type { NodeFacts } from './node-facts.ts'
+import type { NodeFacts } from './cache/node-facts.ts'
 import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from './objects.ts'
 
 const NO_VALUES: readonly string[] = []

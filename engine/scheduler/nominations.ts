@@ -7,15 +7,15 @@
  */
 import type { Key } from '../api/object.ts'
 import { type Sorted, sortedEntries } from '../std/sorted.ts'
-import { footprintOf } from './footprint.ts'
+import { footprintOf } from './cache/footprint.ts'
+import { type Place, placeAt } from './cache/places.ts'
+import { place, type Snapshot } from './cache/snapshot.ts'
+import type { Tallies } from './cache/tally.ts'
 import type { Incoming } from './incoming.ts'
 import { firstRefusal, type Judge, prepareFilters, type Verdict } from './judging.ts'
 import type { Pod } from './objects.ts'
-import { type Place, placeAt } from './places.ts'
 import type { Cluster } from './plugin.ts'
 import type { Profile } from './profile.ts'
-import { place, type Snapshot } from './snapshot.ts'
-import type { Tallies } from './tally.ts'
 
 export interface Nomination {
   readonly node: string

@@ -6,13 +6,13 @@
  * Left out: Reserve, Permit, PreBind, PostBind: nothing here needs to wait before a Pod is bound.
  */
 import type { View } from '../client/controller.ts'
+import type { Changes, Place, Places } from './cache/places.ts'
+import type { Snapshot } from './cache/snapshot.ts'
+import type { Description, Tallies } from './cache/tally.ts'
 import type { BelongingEvent, Event } from './event.ts'
 import type { Incoming } from './incoming.ts'
-import type { Changes, Place, Places } from './places.ts'
 import type { Refusal } from './refusal.ts'
 import type { Services } from './services.ts'
-import type { Snapshot } from './snapshot.ts'
-import type { Description, Tallies } from './tally.ts'
 
 /** What there is beside Nodes and Pods. */
 export interface Surroundings {

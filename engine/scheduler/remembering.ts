@@ -4,6 +4,9 @@
  * changed. What is remembered is nobody's state: forgetting it changes no result, and a property test compares the two
  * judges.
  */
+
+import type { NodeFacts } from './cache/node-facts.ts'
+import type { Changes, Place } from './cache/places.ts'
 import type { Incoming } from './incoming.ts'
 import {
   type Filter,
@@ -16,9 +19,7 @@ import {
   totalsFor,
   type Verdict,
 } from './judging.ts'
-import type { NodeFacts } from './node-facts.ts'
 import { pick, UNKNOWN } from './picking.ts'
-import type { Changes, Place } from './places.ts'
 import type { AnyPlugin, Cluster } from './plugin.ts'
 import type { Profile, Weighted } from './profile.ts'
 

@@ -12,6 +12,7 @@ import { isProtected, protectedClaim } from '../kinds/resource/protection.ts'
 import { deleteSorted, getSorted, type Sorted, setSorted, sortedValues } from '../std/sorted.ts'
 import { type Millis, minutes, seconds } from '../std/time.ts'
 import type { Situation, Unfit } from './attempt.ts'
+import { factsOfNode } from './cache/snapshot.ts'
 import { bindingFailed } from './cycle.ts'
 import type { Incoming } from './incoming.ts'
 import type { Pod } from './objects.ts'
@@ -30,7 +31,6 @@ import { claimsDevices, NOTHING_TO_DEALLOCATE } from './plugins/dynamic-resource
 import { type OwnClaim, ownClaim, servedFor, storedClaim } from './plugins/served-resources.ts'
 import { type Arrangement, arrangementFor, isBound, SELECTED_NODE } from './plugins/volume-binding.ts'
 import type { Scheduler } from './slice.ts'
-import { factsOfNode } from './snapshot.ts'
 
 /** An object as the scheduler wants it, made of the version that it names; or as it was stored. */
 interface Written {

@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/noderesources/resource_allocation.go
  */
 import { type Amounts, amountOf } from './amounts.ts'
-import type { Place } from './places.ts'
+import type { Place } from './cache/places.ts'
 
 const isCountedApart = (resource: string): boolean => resource === 'cpu' || resource === 'memory'
 

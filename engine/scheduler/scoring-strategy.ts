@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/noderesources/least_allocated.go
  */
 import { type Amounts, amountOf } from './amounts.ts'
-import type { Place } from './places.ts'
+import type { Place } from './cache/places.ts'
 import { capacityFor, takenOf } from './scored-amounts.ts'
 
 export interface WeightedResource {

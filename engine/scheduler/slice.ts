@@ -4,6 +4,7 @@
 import type { Key } from '../api/object.ts'
 import { emptySorted, type Sorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
+import { emptySnapshot, type Snapshot } from './cache/snapshot.ts'
 import type { Configuration } from './configuration.ts'
 import type { Ranking } from './configured/ranking.ts'
 import type { Clock } from './fact.ts'
@@ -12,7 +13,6 @@ import type { Nominations } from './nominations.ts'
 import { type BackoffLimits, EMPTY_QUEUE, type Queue } from './queue.ts'
 import type { Reservation } from './reserving.ts'
 import type { Services } from './services.ts'
-import { emptySnapshot, type Snapshot } from './snapshot.ts'
 
 /** Others are being made to leave for a Pod: all but the last one have been asked, and are awaited. */
 export interface Eviction {

@@ -7,9 +7,9 @@
  *     node tests/bench/property-runs.ts SECONDS
  */
 import { tuneV8 } from '../../cli/tune-v8.ts'
-import { PROPERTIES } from '../../engine/check/cluster-properties.ts'
-import { watchlist } from '../../engine/check/property.ts'
-import { actWatched, beginWatch, runWatched } from '../../engine/check/watch.ts'
+import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
+import { watchlist } from '../../engine/check/properties/property.ts'
+import { actWatched, beginWatch, runWatched } from '../../engine/check/properties/watch.ts'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run, settle } from '../../engine/cluster/run.ts'

@@ -1,8 +1,8 @@
 /** In a large cluster like things happen together. That must not let anybody do more, or less, than he may. */
 import { expect, test } from 'vitest'
-import { PROPERTIES } from '../../engine/check/cluster-properties.ts'
-import { eachStep, watchlist } from '../../engine/check/property.ts'
-import { beginWatch, notYet, runWatched } from '../../engine/check/watch.ts'
+import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
+import { eachStep, watchlist } from '../../engine/check/properties/property.ts'
+import { beginWatch, notYet, runWatched } from '../../engine/check/properties/watch.ts'
 import { grainOf } from '../../engine/client/grain.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'

@@ -5,11 +5,11 @@
  * Left out: impersonation, OpenID Connect, authenticating proxies.
  */
 import type { Status } from '../../api/status.ts'
-import { userOfToken } from '../doors/service-account-token.ts'
 import { userOfCertificate } from '../machine-credentials.ts'
 import { unauthorized } from '../refusals.ts'
 import { ANONYMOUS, type User, withGroup } from '../request.ts'
 import type { ApiServer, AtServer } from '../server.ts'
+import { userOfToken } from '../subresources/service-account-token.ts'
 import { type HttpRequest, header } from './message.ts'
 import type { Door } from './serve-http.ts'
 

@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/net/port_split.go
  */
 import type { Status } from '../../api/status.ts'
-import type { ProxiedRequest } from '../doors/proxy.ts'
 import { badRequest } from '../refusals.ts'
+import type { ProxiedRequest } from '../subresources/proxy.ts'
 import type { HttpRequest } from './message.ts'
 import type { Route } from './route.ts'
 

@@ -3,7 +3,7 @@ import { beginHistory, doNow, type History, passTime } from '../../cluster/histo
 import { placeOfAddOn } from '../../cluster/presets/add-ons.ts'
 import { presetWorld } from '../../cluster/presets/named.ts'
 import { settle } from '../../cluster/run.ts'
-import { HOME, isAtPrompt } from '../../cluster/terminal.ts'
+import { HOME, isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf } from '../../cluster/world.ts'
 import type { MachineSpecification } from '../../machine/slice.ts'
 import { absolutePath } from '../../shell/command.ts'

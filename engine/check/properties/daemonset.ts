@@ -5,7 +5,7 @@ import { fitness, targetOf } from '../../controllers/daemon/daemon-pod.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
-import { eventually, type Property, type Violation } from '../property.ts'
+import { eventually, type Property, type Violation } from './property.ts'
 
 function unlikeWanted(world: World, set: DaemonSet): readonly Violation[] {
   const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid) as unknown as readonly Pod[]

@@ -3,7 +3,7 @@ import type { Deployment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
-import { always, eventually, type Property, sometimes } from '../property.ts'
+import { always, eventually, type Property, sometimes } from './property.ts'
 
 const isPaused = ({ spec }: Deployment): boolean => spec.paused === true
 

@@ -4,7 +4,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
-import { always, eventually, type Property, type Violation } from '../property.ts'
+import { always, eventually, type Property, type Violation } from './property.ts'
 
 const readyAddresses = (slices: readonly EndpointSlice[]): readonly string[] =>
   slices.flatMap(({ endpoints }) =>

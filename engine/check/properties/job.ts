@@ -3,7 +3,7 @@ import type { Job, Pod } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { isFinishedJob, isTracked } from '../../controllers/job/job.ts'
 import { objectsByIndex } from '../../etcd/store.ts'
-import { always, eachStep, type Property } from '../property.ts'
+import { always, eachStep, type Property } from './property.ts'
 
 export const jobProperties: readonly Property[] = [
   always('a Job that says how much there is to do never counts more than that', {

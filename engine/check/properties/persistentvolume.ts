@@ -2,7 +2,7 @@
 import type { PersistentVolume, PersistentVolumeClaim, VolumeAttachment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, objectsByIndex } from '../../etcd/store.ts'
-import { always, type Property } from '../property.ts'
+import { always, type Property } from './property.ts'
 
 const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 

@@ -8,7 +8,7 @@ import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
 import { remembered } from '../../std/remembered.ts'
 import { minutes } from '../../std/time.ts'
-import { always, eachStep, eventually, type Property, sometimes } from '../property.ts'
+import { always, eachStep, eventually, type Property, sometimes } from './property.ts'
 
 const asPod = (object: KubeObject | undefined): Pod | undefined => object as Pod | undefined
 

@@ -1,6 +1,6 @@
 /** What is true of PodDisruptionBudgets in every cluster that works. */
 import type { PodDisruptionBudget } from '../../api/types.generated.ts'
-import { always, type Property } from '../property.ts'
+import { always, type Property } from './property.ts'
 
 export const podDisruptionBudgetProperties: readonly Property[] = [
   always('a PodDisruptionBudget lets no more Pods go than are there beyond those that must stay', {

@@ -4,7 +4,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
-import { always, eachStep, eventually, type Property, sometimes, type Violation } from '../property.ts'
+import { always, eachStep, eventually, type Property, sometimes, type Violation } from './property.ts'
 
 const podsOf = (world: World, replicaSet: ReplicaSet): readonly Pod[] =>
   objectsByIndex(storeOf(world), 'pods', 'owner', replicaSet.metadata.uid) as unknown as Pod[]

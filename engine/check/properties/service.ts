@@ -4,7 +4,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
-import { eventually, type Property } from '../property.ts'
+import { eventually, type Property } from './property.ts'
 
 const wantBalancers = (world: World): readonly Service[] =>
   (listObjects(storeOf(world), 'services') as readonly unknown[] as readonly Service[]).filter(

@@ -5,7 +5,7 @@ import { isInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
 import { isAvailablePod } from '../../controllers/statefulset/situation.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
-import { eventually, type Property, type Violation } from '../property.ts'
+import { eventually, type Property, type Violation } from './property.ts'
 
 /** One that does not get ready keeps those after it from being made, so only a set whose Pods are all well is held to its word. */
 function unlikeWanted(world: World, set: StatefulSet): readonly Violation[] {

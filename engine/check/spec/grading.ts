@@ -1,9 +1,9 @@
 /** Grades exercises about Checks: a Check must be broken by defective manifests, or hold for correct ones. */
-import { HOME } from '../../cluster/terminal.ts'
+import { HOME } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import { sortedEntries } from '../../std/sorted.ts'
-import type { Check } from '../exercise.ts'
-import type { Unmet } from '../grade.ts'
+import type { Check } from '../grading/exercise.ts'
+import type { Unmet } from '../grading/grade.ts'
 import { type EachResult, runChecksWith } from './each.ts'
 import type { TextFile } from './inputs.ts'
 

@@ -5,7 +5,7 @@
 import type { Fact } from '../../cluster/fact.ts'
 import type { Deed, Shared } from '../../cluster/history.ts'
 import { act, stepTold } from '../../cluster/run.ts'
-import { isAtPrompt } from '../../cluster/terminal.ts'
+import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
 import { nextDue } from '../../std/agenda.ts'

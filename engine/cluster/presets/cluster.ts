@@ -24,7 +24,7 @@ import type { Millis } from '../../std/time.ts'
 import { announce, COHORTS, sendNews } from '../announce.ts'
 import { later } from '../control.ts'
 import { send } from '../send.ts'
-import { newTerminal } from '../terminal.ts'
+import { newTerminal } from '../terminal/terminal.ts'
 import { NO_FAULTS, type World } from '../world.ts'
 
 export interface ClusterShape {

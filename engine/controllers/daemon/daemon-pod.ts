@@ -13,7 +13,7 @@ import type {
   PodSpec,
   Toleration,
 } from '../../api/types.generated.ts'
-import { nodeFacts } from '../../scheduler/node-facts.ts'
+import { nodeFacts } from '../../scheduler/cache/node-facts.ts'
 import { wantsNode } from '../../scheduler/node-selecting.ts'
 import type { Pod as Incoming, Node as ScheduledNode, Taint } from '../../scheduler/objects.ts'
 import { hasUntolerated } from '../../scheduler/tolerating.ts'

@@ -7,7 +7,7 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { EndpointSlice, Node } from '../../api/types.generated.ts'
-import { zoneName } from '../../scheduler/zones.ts'
+import { zoneName } from '../../scheduler/cache/zones.ts'
 import type { Stored } from './api-server.ts'
 import { byLabel, counter, type Family, gauge } from './text.ts'
 

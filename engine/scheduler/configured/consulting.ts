@@ -19,16 +19,16 @@ import {
   type Situation,
   type Way,
 } from '../attempt.ts'
+import type { Place } from '../cache/places.ts'
+import { UNUSED } from '../cache/snapshot.ts'
 import type { Extender, ProfileConfiguration } from '../configuration.ts'
 import type { Incoming } from '../incoming.ts'
 import { contributions, type Judge, sumOf, type Verdict } from '../judging.ts'
 import { seldom } from '../late.ts'
-import type { Place } from '../places.ts'
 import type { Cluster, Scores } from '../plugin.ts'
 import { EXTENDER } from '../profile.ts'
 import { refused, unresolvable } from '../refusal.ts'
 import { type Found, findFeasible, namedSlots, nodesToFind } from '../search.ts'
-import { UNUSED } from '../snapshot.ts'
 import {
   askToFilter,
   askToPrioritize,

@@ -9,7 +9,7 @@ import type { Device, ResourceClaim, ResourceSlice } from '../../api/types.gener
 import type { View } from '../../client/controller.ts'
 import { grouped } from '../../std/grouped.ts'
 import { quantityOf } from '../../std/quantity.ts'
-import type { NodeFacts } from '../node-facts.ts'
+import type { NodeFacts } from '../cache/node-facts.ts'
 import { selectsNode } from '../node-selecting.ts'
 import type { NodeSelector } from '../objects.ts'
 import type { Share } from './device-capacity.ts'

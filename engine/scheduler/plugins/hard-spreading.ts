@@ -3,13 +3,13 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/{filtering,plugin}.go
  */
-import { domainsOf, NO_DOMAIN } from '../domains.ts'
+import { domainsOf, NO_DOMAIN } from '../cache/domains.ts'
+import { NOT_CHOSEN, type Totals } from '../cache/tally.ts'
 import type { Event, NodeEvent, PodEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
 import { type Refusal, refused, unresolvable } from '../refusal.ts'
 import { type Constraint, hasLabels } from '../spreading.ts'
-import { NOT_CHOSEN, type Totals } from '../tally.ts'
 
 const UNEVEN = refused("node(s) didn't match pod topology spread constraints")
 const NO_LABEL = unresolvable("node(s) didn't match pod topology spread constraints (missing required label)")

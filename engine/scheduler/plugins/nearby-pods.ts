@@ -6,14 +6,14 @@
  */
 import { sortedEntries } from '../../std/sorted.ts'
 import { means, namespaceLabels, preferredTerms, requiredTerms, type Seen } from '../affinity-terms.ts'
-import { domainsOf, NO_DOMAIN } from '../domains.ts'
+import { domainsOf, NO_DOMAIN } from '../cache/domains.ts'
+import type { CrowdKey, Looks } from '../cache/footprint.ts'
+import type { NodeFacts } from '../cache/node-facts.ts'
+import { type Description, EVERY_NODE, type Totals } from '../cache/tally.ts'
 import type { Event, NodeEvent, PodEvent } from '../event.ts'
-import type { CrowdKey, Looks } from '../footprint.ts'
-import type { NodeFacts } from '../node-facts.ts'
 import type { Pod, PodAffinityTerm } from '../objects.ts'
 import { type Cluster, HIGHEST_SCORE, type Scores, type Surroundings } from '../plugin.ts'
 import { type Refusal, refused, unresolvable } from '../refusal.ts'
-import { type Description, EVERY_NODE, type Totals } from '../tally.ts'
 import type { InterPodAffinityArgs } from './inter-pod-affinity.ts'
 
 const TOO_FAR = unresolvable("node(s) didn't match pod affinity rules")

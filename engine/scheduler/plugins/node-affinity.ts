@@ -4,8 +4,9 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/nodeaffinity
  */
+
+import type { NodeFacts } from '../cache/node-facts.ts'
 import type { Event } from '../event.ts'
-import type { NodeFacts } from '../node-facts.ts'
 import { namedNodes, selectsNode, termHolds, wantsNode } from '../node-selecting.ts'
 import type { NodeAffinity, Pod, PreferredNodes } from '../objects.ts'
 import { type Plugin, stretch } from '../plugin.ts'

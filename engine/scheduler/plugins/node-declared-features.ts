@@ -4,8 +4,9 @@
  * Upstream: pkg/scheduler/framework/plugins/nodedeclaredfeatures
  * Left out: every feature but the one below; the others are not reachable with default gates.
  */
+
+import type { NodeFacts } from '../cache/node-facts.ts'
 import type { Event } from '../event.ts'
-import type { NodeFacts } from '../node-facts.ts'
 import type { Container, Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 import { unresolvable } from '../refusal.ts'

@@ -3,8 +3,9 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/nodeports
  */
+
+import { type HostPort, loadOf } from '../cache/load.ts'
 import type { Event } from '../event.ts'
-import { type HostPort, loadOf } from '../load.ts'
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 import { refused } from '../refusal.ts'

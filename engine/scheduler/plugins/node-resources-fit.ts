@@ -6,11 +6,11 @@
  */
 import { remembered } from '../../std/remembered.ts'
 import { type Amounts, amountOf } from '../amounts.ts'
+import { loadOf } from '../cache/load.ts'
+import type { Place } from '../cache/places.ts'
 import type { ScoringStrategy } from '../configured/scoring-strategies.ts'
 import { configured, seldom } from '../late.ts'
-import { loadOf } from '../load.ts'
 import type { Pod } from '../objects.ts'
-import type { Place } from '../places.ts'
 import type { Plugin } from '../plugin.ts'
 import type { Refusal } from '../refusal.ts'
 import { isLeftToOthers } from '../scored-amounts.ts'

@@ -6,7 +6,8 @@
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */
 import { forgetful } from '../../std/remembered.ts'
-import { type Domains, domainsOf, NO_DOMAIN } from '../domains.ts'
+import { type Domains, domainsOf, NO_DOMAIN } from '../cache/domains.ts'
+import type { Tally } from '../cache/tally.ts'
 import type { Event } from '../event.ts'
 import { seldom } from '../late.ts'
 import type { Pod, TopologySpreadConstraint } from '../objects.ts'
@@ -21,7 +22,6 @@ import {
   SYSTEM_DEFAULTS,
   workloadBasis,
 } from '../spreading.ts'
-import type { Tally } from '../tally.ts'
 import type { Hard } from './hard-spreading.ts'
 
 export interface PodTopologySpreadArgs {

@@ -4,9 +4,9 @@
  * Upstream: pkg/scheduler/framework/plugins/noderesources/fit.go (EventsToRegister and its hints)
  */
 import { amountOf } from '../amounts.ts'
+import { loadOf } from '../cache/load.ts'
+import type { NodeFacts } from '../cache/node-facts.ts'
 import type { Event, NodeEvent, PodEvent } from '../event.ts'
-import { loadOf } from '../load.ts'
-import type { NodeFacts } from '../node-facts.ts'
 import type { Pod } from '../objects.ts'
 import { type Wishes, wishesOf } from './node-resources-fit.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { NodeFacts } from '../node-facts.ts'
+import type { NodeFacts } from '../cache/node-facts.ts'
 import type { Pod } from '../objects.ts'
 import { ownClaim } from './served-resources.ts'
 

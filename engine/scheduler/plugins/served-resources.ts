@@ -15,8 +15,8 @@ import type {
 } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { unitsOf } from '../amounts.ts'
-import { loadOf } from '../load.ts'
-import type { NodeFacts } from '../node-facts.ts'
+import { loadOf } from '../cache/load.ts'
+import type { NodeFacts } from '../cache/node-facts.ts'
 import type { Pod } from '../objects.ts'
 
 // ---- who serves what ----

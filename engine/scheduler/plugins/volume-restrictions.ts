@@ -6,9 +6,9 @@
 
 import type { Volume } from '../../api/types.generated.ts'
 import { sortedValues } from '../../std/sorted.ts'
+import type { Place } from '../cache/places.ts'
 import type { News } from '../event.ts'
 import type { Pod } from '../objects.ts'
-import type { Place } from '../places.ts'
 import type { Cluster } from '../plugin.ts'
 import { refused, unresolvable } from '../refusal.ts'
 import { claimsOf, isOfClaim, volumesOf } from './claims.ts'

@@ -1,8 +1,9 @@
 /** The plugins that judge nodes by volumes, by name. */
+
+import type { Place } from '../cache/places.ts'
 import type { News } from '../event.ts'
 import type { Incoming } from '../incoming.ts'
 import type { Pod } from '../objects.ts'
-import type { Place } from '../places.ts'
 import type { Cluster } from '../plugin.ts'
 import type { Refusal } from '../refusal.ts'
 import { nodeVolumeLimits } from './node-volume-limits.ts'

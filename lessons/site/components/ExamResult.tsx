@@ -1,6 +1,6 @@
 /** After the exam: the points, by domain and by question, and for each check that was not met what was missing. */
 import { useEffect, useRef } from 'preact/hooks'
-import { sentence } from '../../../engine/check/sentences.ts'
+import { sentence } from '../../../engine/check/grading/sentences.ts'
 import { byDomain, inOrder, pointsFor, totalOf } from '../page/exam.ts'
 import type { ExamSentence, Say } from '../page/exam-strings.ts'
 import { type Language, STRINGS } from '../page/strings.ts'

@@ -3,7 +3,7 @@
  * what is missing, with names from the learner's own cluster. There is no button to press.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { sentence } from '../../../engine/check/sentences.ts'
+import { sentence } from '../../../engine/check/grading/sentences.ts'
 import { ask, order, propose, startOver } from '../page/connection.ts'
 import { type ExerciseProgress, noteProgress, progressIn } from '../page/progress.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'

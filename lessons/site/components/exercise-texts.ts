@@ -1,6 +1,6 @@
 /** Exercises as pages need them while the site is built: where they begin, and their prose by language. */
 import { parse } from 'yaml'
-import type { ExamQuestion } from '../../../engine/check/exercise.ts'
+import type { ExamQuestion } from '../../../engine/check/grading/exercise.ts'
 import type { Language } from '../page/strings.ts'
 import { presetOfExercise } from '../worker/beginnings.ts'
 import { exercisesFrom } from '../worker/exercise.ts'

@@ -1,5 +1,5 @@
 /** Every sentence of an exam's page, by language. They are not among the others because no lesson needs them. */
-import { sentence } from '../../../engine/check/sentences.ts'
+import { sentence } from '../../../engine/check/grading/sentences.ts'
 import type { Language } from './strings.ts'
 
 const EN = {

@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readExercise } from '../../../engine/check/exercise.ts'
+import { readExercise } from '../../../engine/check/grading/exercise.ts'
 import { byDomain, type ExamRun, goOn, isPaused, leftOf, pause, timeText, totalOf, type Worth } from './exam.ts'
 
 const EXERCISES = join(import.meta.dirname, '../../../exercises')

@@ -4,7 +4,7 @@
  */
 
 import { act } from '../../../engine/cluster/run.ts'
-import { borrowFiles } from '../../../engine/cluster/terminal.ts'
+import { borrowFiles } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { NO_SPACE } from '../../../engine/kubectl/completion.ts'
 import { isProblem } from '../../../engine/machine/runtime/file-tree.ts'

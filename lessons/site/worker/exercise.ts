@@ -2,9 +2,9 @@
  * The seam between the page and the exercises: how a graded exercise begins, and how far a world has come in it. Nothing here knows where the
  * files come from, so it runs in the page's worker and in a test alike.
  */
-import { beginExercise, gradingOf } from '../../../engine/check/begin.ts'
-import { type Exercise, readExercise } from '../../../engine/check/exercise.ts'
-import { type Graded as GradedWorld, gradeWorld } from '../../../engine/check/grade.ts'
+import { beginExercise, gradingOf } from '../../../engine/check/grading/begin.ts'
+import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
+import { type Graded as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
 import { HOME_FILES } from '../../../engine/cluster/presets/named.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 

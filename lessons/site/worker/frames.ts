@@ -1,8 +1,8 @@
 /** What of a session is sent to the page: all that it shows, and only what is new. */
 
 import { beginningOf, sharedFrom } from '../../../engine/cluster/history.ts'
-import type { PrintedText, Terminal } from '../../../engine/cluster/terminal.ts'
-import { promptOf } from '../../../engine/cluster/terminal.ts'
+import type { PrintedText, Terminal } from '../../../engine/cluster/terminal/terminal.ts'
+import { promptOf } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { absolutePath } from '../../../engine/shell/command.ts'
 import { EDITORS, editedPath } from '../../../engine/shell/commands/editors.ts'

@@ -1,5 +1,5 @@
 /** The files of the terminal that the editor offers: those in the home directory, without hidden ones. */
-import { HOME } from '../../../engine/cluster/terminal.ts'
+import { HOME } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { getSorted, sortedEntries } from '../../../engine/std/sorted.ts'
 import { TERMINAL } from './session.ts'

@@ -1,6 +1,6 @@
 /** The sentences that hold of every cluster that works, and whether they hold of this one at this moment. */
-import { PROPERTIES } from '../../../engine/check/cluster-properties.ts'
-import { nameOfObject, type Property, sentenceOf, type Violation } from '../../../engine/check/property.ts'
+import { PROPERTIES } from '../../../engine/check/properties/cluster.ts'
+import { nameOfObject, type Property, sentenceOf, type Violation } from '../../../engine/check/properties/property.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { listObjects } from '../../../engine/etcd/store.ts'
 

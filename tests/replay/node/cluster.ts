@@ -3,15 +3,15 @@
  * recorder's images. Every version of a pod and of an Event is kept as it is written.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
-import type { KubeletQuestion } from '../../../engine/apiserver/doors/kubelet.ts'
 import { spelledOut } from '../../../engine/apiserver/in-few-words.ts'
+import type { KubeletQuestion } from '../../../engine/apiserver/subresources/kubelet.ts'
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import { answerHttp } from '../../../engine/cluster/front-door.ts'
 import { logOptions, logText } from '../../../engine/cluster/kubelet-answers.ts'
 import { newCluster, nodes } from '../../../engine/cluster/presets/cluster.ts'
 import { reduce } from '../../../engine/cluster/reduce.ts'
 import { settle } from '../../../engine/cluster/run.ts'
-import { isAtPrompt } from '../../../engine/cluster/terminal.ts'
+import { isAtPrompt } from '../../../engine/cluster/terminal/terminal.ts'
 import { machineOf, storeOf, terminalOf, type World, withMachine } from '../../../engine/cluster/world.ts'
 import { changesSince, getObject } from '../../../engine/etcd/store.ts'
 import type { Answer } from '../../../engine/index.ts'

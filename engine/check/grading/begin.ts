@@ -1,0 +1,80 @@
+/** How an exercise begins: its cluster, its scene, and from where on the learner's deeds count. */
+
+import { ADD_ONS, placeOfAddOn } from '../../cluster/presets/add-ons.ts'
+import { type ClusterShape, newCluster, nodes } from '../../cluster/presets/cluster.ts'
+import { bareCloudCluster } from '../../cluster/presets/in-cloud.ts'
+import { act, run, runUntil, settle } from '../../cluster/run.ts'
+import { answerPath } from '../../cluster/terminal/teaching-commands.ts'
+import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
+import { storeOf, terminalOf, type World } from '../../cluster/world.ts'
+import { part } from '../../std/part.ts'
+import { getSorted } from '../../std/sorted.ts'
+import { hours, minutes } from '../../std/time.ts'
+import { letAllHappen, letVisitorsCome } from './day.ts'
+import type { Exercise } from './exercise.ts'
+import type { Grading } from './grade.ts'
+import { typedElsewhere } from './what-if.ts'
+
+const controlPlane = part<typeof import('../../cluster/control-plane/index.ts')>('control-plane')
+
+const TERMINAL = 'main'
+
+/** Types a line and waits for it to end. */
+export function typeLine(world: World, line: string): World {
+  const entered = act(world, { type: 'line/entered', terminal: TERMINAL, line })
+  return runUntil(entered, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), entered.now + hours(1))
+}
+
+/** Its machines are ready, and nothing is on them yet. */
+function emptyWorld(exercise: Exercise, shape: Omit<ClusterShape, 'machines'>): World {
+  const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
+  if (bare) return controlPlane().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
+  if (controlPlanes > 0)
+    return controlPlane().stackedCluster({ ...shape, controlPlanes, workers, ...(version && { version }) })
+  const make = cloud ? bareCloudCluster : newCluster
+  return settle(make({ ...shape, machines: nodes(workers) }), minutes(5))
+}
+
+/** The world in which the learner begins. Each manifest is applied when those before it have come to rest. `files` are the texts of the scene's manifests by their paths. */
+export function beginExercise(
+  exercise: Exercise,
+  files: Readonly<Record<string, string>>,
+  seed = exercise.seed,
+): World {
+  const world = emptyWorld(exercise, { seed, files: { ...ADD_ONS, ...files } })
+  const manifests = [...exercise.addOns.map(placeOfAddOn), ...exercise.scene]
+  const ready = manifests.reduce((next, path) => {
+    const applied = typeLine(next, `kubectl apply -f ${path}`)
+    return settle(applied, applied.now + minutes(10))
+  }, world)
+  const visited = afterVisits(ready, exercise)
+  const typed = exercise.typed === '' ? visited : typedElsewhere(visited, exercise.typed, hours(1))
+  const opened = exercise.visitors ? letVisitorsCome(typed, exercise.visitors) : typed
+  return letAllHappen(opened, exercise.troubles)
+}
+
+/** Somebody was on the machines, and left no trace in the learner's terminal. What became of it is known two minutes later. */
+function afterVisits(world: World, { onNodes }: Exercise): World {
+  const visits = Object.entries(onNodes)
+  if (visits.length === 0) return world
+  const visited = visits.reduce(
+    (next, [machine, command]) => act(next, { type: 'login/opened', machine, session: 'before', command }),
+    world,
+  )
+  return run(visited, visited.now + minutes(2))
+}
+
+/** What the learner has answered in the terminal, with what was answered elsewhere. */
+export function gradingOf(
+  exercise: Exercise,
+  beginning: World,
+  world: World,
+  answers: Readonly<Record<string, string>> = {},
+): Grading {
+  const { files } = terminalOf(world, TERMINAL)
+  const typed = exercise.tasks.flatMap(({ id }) => {
+    const text = getSorted(files, answerPath(id))?.text
+    return text === undefined ? [] : [[id, text] as const]
+  })
+  return { since: storeOf(beginning).revision, answers: { ...Object.fromEntries(typed), ...answers } }
+}

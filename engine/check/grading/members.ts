@@ -1,0 +1,34 @@
+/**
+ * The members of etcd as checks speak of them: like objects, though no API server knows them. A check asks for `members.etcd`, by name or by
+ * the label `role`.
+ */
+import type { KubeObject } from '../../api/object.ts'
+import type { World } from '../../cluster/world.ts'
+import { lastIndex } from '../../etcd/raft/log.ts'
+import { isVoter, type Member } from '../../etcd/raft/member.ts'
+import { getSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
+
+export const MEMBERS = 'members.etcd'
+
+/** What people keep there, as this member has it. */
+function keysOf({ controlPlane }: World, member: string): Readonly<Record<string, string>> {
+  const own = controlPlane?.keys && getSorted(controlPlane.keys, member)
+  return own ? Object.fromEntries(sortedEntries(own).map(([key, { value }]) => [key, value])) : {}
+}
+
+function memberView(world: World, member: Member): KubeObject {
+  const { name, role, leader, term, log, committed } = member
+  const status = {
+    role,
+    leader,
+    term,
+    last: lastIndex(log),
+    committed,
+    votes: isVoter(member),
+    keys: keysOf(world, name),
+  }
+  return { apiVersion: 'etcd', kind: 'Member', metadata: { name, labels: { role } }, status } as unknown as KubeObject
+}
+
+export const membersOf = (world: World): readonly KubeObject[] =>
+  world.controlPlane ? sortedValues(world.controlPlane.etcd).map((member) => memberView(world, member)) : []

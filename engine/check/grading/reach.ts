@@ -1,0 +1,33 @@
+/** Who reaches whom, asked the way a program would: by name, over the wires and rules of the learner's own cluster. */
+import type { Pod, Service } from '../../api/types.generated.ts'
+import { findAddress, isAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { getObject } from '../../etcd/store.ts'
+import { trace } from '../../machine/network/trace.ts'
+import type { Check } from './exercise.ts'
+import type { Unmet } from './grade.ts'
+
+type Reach = Extract<Check, { reach: unknown }>
+
+/** What a name stands for to whoever is in a namespace, also if they may not ask the name server. */
+export function addressOf(world: World, from: string, host: string): string | undefined {
+  if (isAddress(host)) return host
+  const [name, namespace = from] = host.split('.')
+  const service = getObject(storeOf(world), 'services', `${namespace}/${name}`) as Service | undefined
+  return service?.spec.clusterIP
+}
+
+/** Why one Pod does not reach it; or, with `not`, why nobody keeps the Pod from it. A server that is missing keeps nobody from anything. */
+export function unmetReach(world: World, pod: Pod, { reach, not = false }: Reach): Unmet | undefined {
+  const [host = '', port = ''] = reach.split(':')
+  const facts = { who: pod.metadata.name, what: reach }
+  const from = { machine: pod.spec.nodeName ?? '', pod: pod.metadata.uid }
+  const found = findAddress(world, from, host)
+  const address = not ? addressOf(world, pod.metadata.namespace!, host) : 'address' in found ? found.address : undefined
+  if (address === undefined) return { says: 'no-name', facts }
+  const place = placeOfPod(world, from)
+  const question = { from: place, protocol: 'tcp', address, port: Number(port), attempt: world.now } as const
+  const { outcome } = trace(machinesOf(world), question).verdict
+  if (not) return outcome === 'dropped' ? undefined : { says: 'reaches', facts }
+  return outcome === 'answered' ? undefined : { says: 'does-not-reach', facts }
+}

@@ -1,0 +1,46 @@
+/** What somebody on the street is shown: a request from outside to the first Gateway, or to the Ingress controller, as a browser would send it. */
+import { fetchFrom } from '../../cluster/outside.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { GATEWAYS, type Gateway } from '../../controllers/gateway/objects.ts'
+import { listObjects } from '../../etcd/store.ts'
+import { type Url, urlOf } from '../../machine/images/http-clients.ts'
+import { isFetchFailure } from '../../machine/images/program.ts'
+import { readCertificate, vouchesFor } from '../../std/certificate.ts'
+import { sortedValues } from '../../std/sorted.ts'
+import type { Check } from './exercise.ts'
+import type { Unmet } from './grade.ts'
+
+type Visit = Extract<Check, { visit: unknown }>
+
+/** Where the add-on's Service opens a port on each node. */
+const PORTS = { http: 30080, https: 30443 }
+
+/** Where somebody knocks who has looked up the name. */
+function doorOf(world: World, { port, isSecure }: Url): { readonly address: string; readonly port: number } {
+  const [gateway] = listObjects(storeOf(world), GATEWAYS) as readonly Gateway[]
+  if (gateway) return { address: gateway.status?.addresses?.[0]?.value ?? '0.0.0.0', port }
+  return { address: sortedValues(world.machines)[0]!.identity.address, port: isSecure ? PORTS.https : PORTS.http }
+}
+
+export function unmetVisit(world: World, { visit, shows, headers = {} }: Visit): Unmet | undefined {
+  const url = urlOf(visit)!
+  const { host, path, isSecure } = url
+  const { address, port } = doorOf(world, url)
+  const request = {
+    method: 'GET',
+    path,
+    headers: [['Host', host], ...Object.entries(headers)],
+    body: '',
+    remote: '',
+    local: `${host}:${port}`,
+    isSecure,
+  } as const
+  const answer = fetchFrom({ world }, address, port, request)
+  if (isFetchFailure(answer)) return { says: 'shows-else', facts: { what: visit, code: '–', text: answer.error } }
+  const text = answer.body.trim()
+  if (!text.includes(shows) || answer.code !== 200)
+    return { says: 'shows-else', facts: { what: visit, code: String(answer.code), text: text.slice(0, 120) } }
+  const certificate = readCertificate(answer.certificate ?? '')
+  if (!isSecure || (certificate && vouchesFor(certificate, host))) return undefined
+  return { says: 'wrong-certificate', facts: { what: visit, text: certificate?.commonName ?? '–' } }
+}

@@ -1,0 +1,113 @@
+/** What is true of machines and of the network between them, whatever the API objects say. */
+import type { Pod, Service } from '../../api/types.generated.ts'
+import { machinesOf } from '../../cluster/network.ts'
+import { storeOf, type World } from '../../cluster/world.ts'
+import { listObjects, objectsByIndex } from '../../etcd/store.ts'
+import { uidOnMachine } from '../../kinds/core/pod/pod-state.ts'
+import { isOver } from '../../machine/kubelet/pod-record.ts'
+import { containersIn, type KeptPod, recordsIn } from '../../machine/kubelet/resting-pod.ts'
+import { connect } from '../../machine/network/trace.ts'
+import type { Machine } from '../../machine/slice.ts'
+import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
+import { minutes } from '../../std/time.ts'
+import { always, eventually, type Property, sometimes, type Violation } from './property.ts'
+
+/** What rests is not woken for it. */
+const runningNames = (kept: KeptPod): readonly string[] =>
+  containersIn(kept)
+    .filter(({ state }) => state === 'running')
+    .map(({ name }) => name)
+
+/** A container that runs a second time for the Pod. */
+function runningTwice(world: World, pod: Pod): string | undefined {
+  const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
+  const kept = machine && getSorted(machine.pods, uidOnMachine(pod))
+  const names = kept ? runningNames(kept) : []
+  return names.find((name, at) => names.indexOf(name) !== at)
+}
+
+function leftovers(world: World, machine: Machine): readonly Violation[] {
+  const { name } = machine
+  const wanted = new Set(objectsByIndex(storeOf(world), 'pods', 'node', name).map(uidOnMachine))
+  return recordsIn(machine)
+    .filter((record) => !wanted.has(record.pod.metadata.uid) && runningNames(record).length > 0)
+    .map(({ pod }) => ({
+      object: `Machine ${name}`,
+      says: `it still runs ${pod.metadata.namespace}/${pod.metadata.name}`,
+    }))
+}
+
+function unlikeBooks(machine: Machine): readonly Violation[] {
+  const { name, held } = machine
+  const living = recordsIn(machine).filter((record) => !isOver(record)).length
+  return held.pods === living
+    ? []
+    : [{ object: `Machine ${name}`, says: `it has ${living} Pods and has set ${held.pods} places aside` }]
+}
+
+const selects = ({ spec }: Service): boolean => Object.keys(spec.selector ?? {}).length > 0 && spec.clusterIP !== 'None'
+
+const hasReadyPods = (world: World, { metadata }: Service): boolean =>
+  objectsByIndex(
+    storeOf(world),
+    'endpointslices.discovery.k8s.io',
+    'service',
+    `${metadata.namespace}/${metadata.name}`,
+  ).some((slice) =>
+    (
+      (slice as { readonly endpoints?: readonly { readonly conditions?: { readonly ready?: boolean } }[] }).endpoints ??
+      []
+    ).some(({ conditions }) => conditions?.ready),
+  )
+
+function silent(world: World, service: Service): readonly Violation[] {
+  const port = service.spec.ports?.find(({ protocol }) => (protocol ?? 'TCP') === 'TCP')?.port
+  if (port === undefined || !selects(service) || !hasReadyPods(world, service)) return []
+  const object = `Service ${service.metadata.namespace}/${service.metadata.name}`
+  const machines = machinesOf(world)
+  return sortedValues(world.machines)
+    .filter(({ name }) => !hasSorted(world.faults.down, name))
+    .flatMap(({ name }) => {
+      const { verdict } = connect(machines, { of: 'machine', node: name }, service.spec.clusterIP!, port)
+      return verdict.outcome === 'answered' ? [] : [{ object, says: `${name} asks it in vain: ${verdict.words}` }]
+    })
+}
+
+export const machineProperties: readonly Property[] = [
+  always('a machine never runs two containers of one name for a Pod', {
+    because: 'the second would find its port taken and its files in use',
+    of: 'pods',
+    broken: (object, world) => {
+      const twice = runningTwice(world, object as Pod)
+      return twice && `container ${twice} runs twice`
+    },
+  }),
+  eventually('nothing runs on a machine for a Pod that is gone', {
+    because: 'nobody would ever stop it again',
+    within: minutes(8),
+    broken: (world) => sortedValues(world.machines).flatMap((machine) => leftovers(world, machine)),
+  }),
+  eventually('a machine has set aside room for the Pods it has, and for no others', {
+    because: 'room that is never given back is lost to every later Pod',
+    within: minutes(8),
+    broken: (world) => sortedValues(world.machines).flatMap(unlikeBooks),
+  }),
+  eventually('a Service with ready Pods answers on every machine', {
+    because: 'slices, rules, routes and addresses have caught up with each other',
+    within: minutes(8),
+    broken: (world) =>
+      (listObjects(storeOf(world), 'services') as unknown as Service[]).flatMap((service) => silent(world, service)),
+  }),
+  sometimes('a container was lost with its machine', {
+    because: 'a loss of power is the hardest end there is',
+    of: 'pods',
+    seen: ({ after }) =>
+      ((after as Pod | undefined)?.status?.containerStatuses ?? []).some(
+        ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.reason === 'Unknown',
+      ),
+  }),
+  sometimes('something was written while a component was down', {
+    because: 'whoever comes back must find out what has happened without it',
+    seen: (_change, { faults }) => faults.down.size > 0,
+  }),
+]

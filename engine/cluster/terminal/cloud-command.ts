@@ -1,0 +1,89 @@
+/**
+ * `cloud`: what the provider of the machines shows to whoever pays for them, and what can be done there. Every real provider has a page and a
+ * command of its own for this; this one is the lesson's.
+ */
+import { atOnce, type Command, type Finished } from '../../shell/command.ts'
+import { getSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
+import { alignRows } from '../../std/table.ts'
+import type { CloudDeed } from '../fact.ts'
+import { touch } from '../provider.ts'
+import type { World } from '../world.ts'
+
+const USAGE = `The provider of this cluster's machines. It is made for these lessons: in life it is a web page, or a
+command like aws, az or gcloud.
+
+  cloud                what is rented
+  cloud rent           one more machine, which joins the cluster
+  cloud stop NODE      switch a machine off
+  cloud start NODE     switch it on again
+  cloud delete NODE    give a machine back, with everything on it
+`
+
+type Row = readonly string[]
+
+const machines = ({ cloud }: World): readonly Row[] => [
+  ['MACHINE', 'ID', 'TYPE', 'ZONE', 'ADDRESS', 'STATE'],
+  ...sortedEntries(cloud!.machines).map(([name, { id, type, zone, address, isOff }]) => [
+    name,
+    id,
+    type,
+    zone,
+    address,
+    isOff ? 'off' : 'running',
+  ]),
+]
+
+const balancers = ({ cloud, now }: World): readonly Row[] => [
+  ['BALANCER', 'PORTS', 'MACHINES', 'FOR', 'STATE'],
+  ...sortedValues(cloud!.balancers).map(({ address, ports, hosts, service, readyAt }) => [
+    address,
+    ports.map(({ port, protocol }) => `${port}/${protocol}`).join(','),
+    hosts.join(','),
+    service,
+    readyAt > now ? 'being set up' : 'running',
+  ]),
+]
+
+const routes = ({ cloud }: World): readonly Row[] => [
+  ['ROUTE', 'MACHINE'],
+  ...sortedEntries(cloud!.routes).map(([range, machine]) => [range.replace('_', '/'), machine]),
+]
+
+/** Tables with something in them. */
+const listed = (world: World): string =>
+  [machines, balancers, routes]
+    .map((rowsOf) => rowsOf(world))
+    .filter((rows) => rows.length > 1)
+    .map((rows) => alignRows(rows))
+    .join('\n')
+
+const DEEDS: Readonly<Record<string, readonly ['stop' | 'start' | 'giveBack', string]>> = {
+  stop: ['stop', 'is switched off'],
+  start: ['start', 'is switched on'],
+  delete: ['giveBack', 'is given back'],
+}
+
+function carryOut(desk: { world: World }, deed: CloudDeed, says: string): Finished {
+  const { failure } = desk.world.cloud!
+  if (failure !== undefined) return { err: `cloud: ${failure}\n`, code: 1 }
+  const after = touch(desk.world, deed)
+  if (after === desk.world) return { err: `cloud: nothing to do: it ${says} already\n`, code: 1 }
+  desk.world = after
+  return { out: `${says}\n` }
+}
+
+function run(desk: { world: World }, [, what, name = '']: readonly string[]): Finished {
+  const { cloud } = desk.world
+  if (what === undefined) return { out: listed(desk.world) }
+  if (what === 'rent') return carryOut(desk, { do: 'rent' }, 'a machine is on its way')
+  const deed = Object.hasOwn(DEEDS, what) ? DEEDS[what] : undefined
+  if (!deed) return what.endsWith('help') ? { out: USAGE } : { err: USAGE, code: 1 }
+  if (!getSorted(cloud!.machines, name)) return { err: `cloud: no machine is called "${name}"\n`, code: 1 }
+  return carryOut(desk, { do: deed[0], machine: name }, `${name} ${deed[1]}`)
+}
+
+/** Only where there is one. */
+export const cloudCommand = (desk: { world: World }): Readonly<Record<string, Command>> =>
+  desk.world.cloud
+    ? { cloud: atOnce(({ argv }) => run(desk, argv), "The provider of the cluster's machines: cloud --help") }
+    : {}

@@ -1,0 +1,105 @@
+/**
+ * The learner's own computer: who sits there, what was typed, what there is to type, and what to do instead of programs that are not there.
+ *
+ * Left out: processes, disks and packages of this computer.
+ */
+import { hostname, type Identity, id, type Tell, uname, whoami } from '../../machine/images/identity.ts'
+import { atOnce, type Command, handingOver } from '../../shell/command.ts'
+import { cfssl, cfssljson } from '../../shell/commands/openssl/cfssl.ts'
+import { openssl } from '../../shell/commands/openssl/openssl.ts'
+import { sortedEntries } from '../../std/sorted.ts'
+import type { Terminal } from './terminal.ts'
+
+const NAME = 'learner'
+const HOST = 'desk'
+
+const CLEAR = '\u001b[2J\u001b[3J\u001b[H'
+
+const PROMPT = /^\S*[$#] /
+
+/** What was typed at the prompt, the oldest first. */
+const historyOf = ({ printed }: Terminal): string =>
+  sortedEntries(printed)
+    .filter(([, { stream, text }]) => stream === 'typed' && PROMPT.test(text) && !text.endsWith('^C\n'))
+    .map(([, { text }], index) => `${String(index + 1).padStart(5)}  ${text.replace(PROMPT, '')}`)
+    .join('')
+
+function helpText(commands: Readonly<Record<string, Command>>): string {
+  const told = Object.keys(commands)
+    .sort()
+    .filter((name) => commands[name]!.about)
+  const width = Math.max(...told.map((name) => name.length)) + 2
+  return told.map((name) => `${name.padEnd(width)}${commands[name]!.about}\n`).join('')
+}
+
+const ACCOUNTS: Readonly<Record<string, string>> = {
+  '/etc/hosts': `127.0.1.1 ${HOST}`,
+  '/etc/passwd': `root:x:0:0\n${NAME}:x:1000:1000`,
+  '/etc/group': `root:x:0\n${NAME}:x:1000`,
+}
+
+const IDENTITY: Identity = {
+  hostname: HOST,
+  user: { uid: 1000, gid: 1000, groups: [1000] },
+  kernelVersion: () => '6.12.0',
+  read: (path) => ACCOUNTS[path],
+}
+
+/** `kubectl kustomize` by its own name. */
+const kustomize = handingOver(
+  ({ argv }) =>
+    argv[1] === 'build'
+      ? { runs: { argv: ['kubectl', 'kustomize', ...argv.slice(2)] } }
+      : { stderr: 'kustomize: kubefold models only `kustomize build`\n', exit: 1 },
+  'Print what a kustomization comes to: kustomize build DIR',
+)
+
+const saying = (about: string, tell: Tell): Command => atOnce(({ argv }) => tell(IDENTITY, argv), about)
+
+export function ownCommands(
+  terminal: Terminal,
+  others: Readonly<Record<string, Command>>,
+): Readonly<Record<string, Command>> {
+  const own: Record<string, Command> = {
+    cfssl,
+    cfssljson,
+    clear: atOnce(() => ({ out: CLEAR }), 'Wipe the screen.'),
+    history: atOnce(() => ({ out: historyOf(terminal) }), 'What was typed so far.'),
+    kustomize,
+    openssl,
+    hostname: saying('The name of this computer.', hostname),
+    id: saying('Who you are here.', id),
+    uname: saying('What system this is.', uname),
+    whoami: saying('Who you are here.', whoami),
+  }
+  return { ...own, help: atOnce(() => ({ out: helpText({ ...others, ...own }) }), 'This list.') }
+}
+
+const ON_NODES = 'This is a matter of the nodes: ssh NODE'
+const NO_PACKAGES = 'Nothing can be installed here. `help` lists what there is.'
+const NO_CLUSTERS = 'The cluster is there already: kubectl get nodes'
+
+const NO_LANGUAGES = 'Programs run in containers: docker build, or kubectl run -it box --image=python -- bash'
+const FILE_BY_FILE =
+  'A file comes by its address: curl -LO https://raw.githubusercontent.com/OWNER/REPOSITORY/BRANCH/FILE; `kubectl apply -f ADDRESS` reads it from there'
+
+/** What to do about programs that are not here, and which they are. */
+const ADVICE: readonly (readonly [advice: string, programs: string])[] = [
+  [NO_PACKAGES, 'apk apt apt-get brew choco dnf snap yum'],
+  [NO_CLUSTERS, 'k3d k3s kind kubeadm minikube'],
+  [
+    ON_NODES,
+    'bridge conntrack crictl ctr dmesg free ip ipset iptables iptables-save ipvsadm journalctl lsof modprobe netstat nft nsenter ps ss sysctl systemctl tcpdump top',
+  ],
+  [NO_LANGUAGES, 'go java mvn node npm npx pip pip3 python python3 ruby'],
+  [FILE_BY_FILE, 'git'],
+  ['`kubectl config get-contexts`, `kubectl config use-context`', 'kubectx'],
+  ['`kubectl config set-context --current --namespace=NAME`', 'kubens'],
+  ['`kubectl logs -f -l LABEL=VALUE --prefix`', 'stern'],
+  ['`watch kubectl get pods` shows what changes', 'k9s'],
+  ['`help` lists the commands; `COMMAND --help` tells more.', 'man'],
+  ["Through a shell: cat FILE | ssh NODE 'cat > /PATH'", 'scp'],
+]
+
+export const insteadOf = (name: string): string | undefined =>
+  ADVICE.find(([, programs]) => programs.split(' ').includes(name))?.[0]

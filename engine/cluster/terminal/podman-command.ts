@@ -1,0 +1,37 @@
+/** `podman` and `docker` at the learner's own computer. What is pushed, every machine can fetch. */
+import type { Shelf } from '../../machine/podman/podman.ts'
+import type { Command } from '../../shell/command.ts'
+import { part } from '../../std/part.ts'
+import { setSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
+import type { World } from '../world.ts'
+
+const code = part<typeof import('../../machine/podman/podman.ts')>('podman')
+
+interface Desk {
+  world: World
+}
+
+const shelfOf = ({ ownImages = [], machines }: World): Shelf => ({
+  images: ownImages,
+  pushed: sortedValues(machines)[0]?.mirror ?? [],
+})
+
+function withShelf(world: World, { images, pushed }: Shelf): World {
+  const kept = { ...world, ownImages: images }
+  if (pushed === shelfOf(world).pushed) return kept
+  const machines = sortedEntries(world.machines).reduce(
+    (all, [name, machine]) => setSorted(all, name, { ...machine, mirror: pushed }),
+    world.machines,
+  )
+  return { ...kept, machines }
+}
+
+export function podmanCommand(desk: Desk): Command {
+  const keep = (shelf: Shelf) => {
+    desk.world = withShelf(desk.world, shelf)
+  }
+  return {
+    about: 'Build images and push them to a registry: podman build -t NAME .',
+    run: (state, input, host) => code().podman(state as never, input, host, shelfOf(desk.world), keep),
+  }
+}

@@ -1,0 +1,138 @@
+/**
+ * A terminal: a shell, its home directory, and what it has printed. The learner's own computer, from which kubectl reaches the
+ * cluster. Plain data like everything else, so a command that runs on (`get -w`, `logs -f`, `sleep`) is part of the world.
+ */
+import { directory, type Files, type FileTree, fileTree, textFile, withText } from '../../machine/runtime/file-tree.ts'
+import { directoryOf, isIdle, newShell, readsInput, type Shell } from '../../shell/state.ts'
+import { emptySorted, getSorted, lastKey, type Sorted, setSorted, sortedEntries } from '../../std/sorted.ts'
+import type { Millis } from '../../std/time.ts'
+
+export interface PrintedText {
+  readonly at: Millis
+  readonly stream: 'stdout' | 'stderr' | 'typed'
+  readonly text: string
+}
+
+export interface Terminal {
+  readonly shell: Shell
+  readonly files: Files
+  /** Everything that was printed or typed, numbered. */
+  readonly printed: Sorted<PrintedText, number>
+  /** Lines of a command that is not complete yet. */
+  readonly pending: string
+  /** When its programs want to go on; 0 when they do not. */
+  readonly wakeAt: Millis
+  /** When kubectl or helm last began to speak to the cluster. */
+  readonly lastStart?: Millis | undefined
+  /** The last line was typed while time stood still. */
+  readonly inPause?: true | undefined
+  readonly columns: number
+  readonly rows: number
+}
+
+export const HOME = '/home/learner'
+
+const KUBECONFIG = `apiVersion: v1
+kind: Config
+clusters:
+- cluster:
+    server: https://172.18.0.2:6443
+  name: kubernetes
+contexts:
+- context:
+    cluster: kubernetes
+    user: kubernetes-admin
+  name: kubernetes-admin@kubernetes
+current-context: kubernetes-admin@kubernetes
+users:
+- name: kubernetes-admin
+  user:
+    token: kubernetes-admin
+`
+
+const DIRECTORIES = ['/home', HOME, `${HOME}/.kube`, '/tmp', '/usr', '/usr/bin', '/etc', '/dev']
+
+const withDirectory = (files: Files, path: string): Files => setSorted(files, path, directory())
+
+function homeFiles(texts: Readonly<Record<string, string>>): Files {
+  const empty = DIRECTORIES.reduce<Files>(withDirectory, emptySorted())
+  const files = setSorted(empty, `${HOME}/.kube/config`, textFile(KUBECONFIG, 0o600))
+  return Object.entries(texts).reduce((all, [path, text]) => withText(all, [`${HOME}/${path}`, text]), files)
+}
+
+/** `files` are paths below the home directory, with their texts. */
+export const newTerminal = (files: Readonly<Record<string, string>> = {}): Terminal => ({
+  shell: newShell({
+    name: 'bash',
+    environment: { HOME, USER: 'learner', SHELL: '/bin/bash', TERM: 'xterm-256color', EDITOR: 'vi' },
+    directory: HOME,
+  }),
+  files: homeFiles(files),
+  printed: emptySorted(),
+  pending: '',
+  wakeAt: 0,
+  columns: 100,
+  rows: 30,
+})
+
+/** As much as a terminal remembers. */
+const MOST_PRINTED = 5000
+
+export function withPrinted(terminal: Terminal, printed: readonly PrintedText[]): Terminal {
+  let { printed: all } = terminal
+  let next = (lastKey(all) ?? 0) + 1
+  for (const text of printed) all = setSorted(all, next++, text)
+  return { ...terminal, printed: all.size > MOST_PRINTED ? lastHalf(all) : all }
+}
+
+function lastHalf(all: Sorted<PrintedText, number>): Sorted<PrintedText, number> {
+  const from = (lastKey(all) ?? 0) - (MOST_PRINTED >> 1)
+  return sortedEntries(all, from).reduce(
+    (kept, [number, text]) => setSorted(kept, number, text),
+    emptySorted<PrintedText, number>(),
+  )
+}
+
+/** The terminal's files as a tree that a command may change; `taken` gives them back. */
+export function borrowFiles(
+  terminal: Terminal,
+  now: () => Millis,
+): { readonly tree: FileTree; readonly taken: () => Files } {
+  const mount = { at: '', files: terminal.files, readOnly: false, fileSystem: 'ext4', source: 'home' }
+  return { tree: fileTree([mount], now), taken: () => mount.files }
+}
+
+/** Whether its prompt is back, and what runs on behind it has begun: nobody types faster than programs start. */
+export const isAtPrompt = ({ shell, lastStart = 0 }: Terminal, now: Millis): boolean =>
+  isIdle(shell) && lastStart <= now
+
+/** The prompts of programs in containers: `/ # `, `root@web:/# `, `127.0.0.1:6379> `, `mysql> `, `postgres=# `. A shell's may follow a line without an end. */
+const PROMPT =
+  /((?<=^|\n)(?:(?:\/\S* |[\w-]+@[\w-]+:[~/]\S*)[#$] |(?:[\w.-]+:\d+|mysql| {4}-)?> |\w+[=-]# )|(?:\/[\w.-]* |root@[\w-]+:[~/]\S*)[#$] )$/
+
+/** What a program in front asks for a line with; undefined while it asks for none. */
+export function askedWith({ shell, printed }: Terminal): string | undefined {
+  const last = printed.size === 0 || isIdle(shell) ? undefined : getSorted(printed, lastKey(printed)!)
+  return last && last.stream !== 'typed' ? PROMPT.exec(last.text)?.[1] : undefined
+}
+
+const PATIENCE: Millis = 30_000
+
+/** Whether the next line may be typed though something still runs: a shell asks for it, or a program reads and has long said nothing. */
+export function waitsForLine(terminal: Terminal, now: Millis): boolean {
+  if (askedWith(terminal) !== undefined) return true
+  const last = terminal.printed.size === 0 ? undefined : getSorted(terminal.printed, lastKey(terminal.printed)!)
+  return readsInput(terminal.shell) && now - (last?.at ?? 0) >= PATIENCE
+}
+
+/** A line of a transcript that was typed at such a shell. */
+export const TYPED_INSIDE = /^(?:(?:\/\S* |[\w-]+@[\w-]+:[~/]\S*)[#$]|(?:[\w.-]+:\d+|mysql| {4}-)>|\w+[=-]#) (.*)$/s
+
+/** `learner@kubefold:~$ ` */
+export function promptOf(terminal: Terminal): string {
+  if (terminal.pending !== '') return '> '
+  const directory = directoryOf(terminal.shell)
+  const shown =
+    directory === HOME ? '~' : directory.startsWith(`${HOME}/`) ? `~${directory.slice(HOME.length)}` : directory
+  return `${shown}$ `
+}
