@@ -11,7 +11,7 @@ import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubele
 import { logText, uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { getObject } from '../../engine/etcd/store.ts'
-import { typeIntoContainer } from '../../engine/machine/session.ts'
+import { typeIntoContainer } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { CHANNEL, endStream, sendOn, shown } from './channels.ts'
 import { isRunning } from './logs.ts'

@@ -1,5 +1,5 @@
 /** Handles `machine/added`: a new machine boots, and its kubelet registers it as a Node. */
-import { type MachineSpecification, newMachine } from '../machine/slice.ts'
+import { type MachineSpecification, newMachine } from '../node/slice.ts'
 import { firstSorted, hasSorted } from '../std/sorted.ts'
 import { later } from './control.ts'
 import { atOf, type World, withMachine } from './world.ts'

@@ -4,11 +4,11 @@
  * Upstream: nothing; there a packet simply arrives
  */
 import { viewOf } from '../client/view.ts'
-import { isDaemon } from '../machine/daemons.ts'
-import type { FetchFailure, HttpRequest, HttpResponse } from '../machine/images/program.ts'
-import { type Files, noFiles } from '../machine/runtime/file-tree.ts'
-import { askDuringTurn, serveRequest } from '../machine/served-request.ts'
-import type { Dial, Outside } from '../machine/turn.ts'
+import { type Files, noFiles } from '../images/file-tree.ts'
+import type { FetchFailure, HttpRequest, HttpResponse } from '../images/program.ts'
+import { isDaemon } from '../node/daemons.ts'
+import { askDuringTurn, serveRequest } from '../node/served-request.ts'
+import type { Dial, Outside } from '../node/turn.ts'
 import { part } from '../std/part.ts'
 import { getSorted, sortedValues } from '../std/sorted.ts'
 import { atMachine, type Desk, obey } from './components.ts'

@@ -7,7 +7,7 @@
 import type { EndpointSlice, Service } from '../api/types.generated.ts'
 import type { Balancer } from '../controllers/cloud/cloud.ts'
 import { getObject, objectsByIndex } from '../etcd/store.ts'
-import type { Packet } from '../machine/network/packet.ts'
+import type { Packet } from '../node/network/packet.ts'
 import { hasSorted, sortedValues } from '../std/sorted.ts'
 import { atOf, cohortOf, type World } from './world.ts'
 

@@ -1,5 +1,5 @@
 /** Handles `images/configured`. Containers that are already running keep their behavior until they restart. */
-import type { ImageSettings } from '../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../images/registry/image-settings.ts'
 import { sortedValues } from '../std/sorted.ts'
 import { type World, withMachine } from './world.ts'
 

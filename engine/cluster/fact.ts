@@ -5,9 +5,9 @@
  */
 import type { Key } from '../api/object.ts'
 import type { Ask } from '../client/controller.ts'
-import type { MachineFact } from '../machine/fact.ts'
-import type { ImageSettings } from '../machine/runtime/image-settings.ts'
-import type { MachineSpecification } from '../machine/slice.ts'
+import type { ImageSettings } from '../images/registry/image-settings.ts'
+import type { MachineFact } from '../node/fact.ts'
+import type { MachineSpecification } from '../node/slice.ts'
 import type { SchedulerFact } from '../scheduler/fact.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlaneFact } from './control-plane/slice.ts'

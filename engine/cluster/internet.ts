@@ -7,7 +7,7 @@
  *
  * Left out: requests other than GET, what is not text. Pods find only what the engine brings along.
  */
-import type { FetchFailure, HttpRequest, HttpResponse } from '../machine/images/program.ts'
+import type { FetchFailure, HttpRequest, HttpResponse } from '../images/program.ts'
 import type { World } from './world.ts'
 
 export type Page = HttpResponse | FetchFailure

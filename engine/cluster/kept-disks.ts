@@ -4,7 +4,7 @@
  */
 
 import { type DiskWork, directoryOf } from '../controllers/csi/disks.ts'
-import { type Files, noFiles, textFile } from '../machine/runtime/file-tree.ts'
+import { type Files, noFiles, textFile } from '../images/file-tree.ts'
 import { deleteSorted, setSorted, visitSorted } from '../std/sorted.ts'
 import { filesElsewhere } from './asking-servers.ts'
 import type { World } from './world.ts'

@@ -8,7 +8,7 @@
 import type { KubeObject } from '../api/object.ts'
 import type { Lease, Node } from '../api/types.generated.ts'
 import type { AtServer } from '../apiserver/server.ts'
-import { leaseAsOf, nodeAsOf } from '../machine/heartbeat.ts'
+import { leaseAsOf, nodeAsOf } from '../node/heartbeat.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
 import type { World } from './world.ts'

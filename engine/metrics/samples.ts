@@ -6,10 +6,10 @@
  * Left out: that kubelets are asked at different moments.
  */
 import type { Node, Pod } from '../api/types.generated.ts'
-import { containerNamed } from '../machine/kubelet/container-kind.ts'
-import type { PodRecord } from '../machine/kubelet/pod-record.ts'
-import type { ContainerRecord } from '../machine/runtime/runtime.ts'
-import { PERIOD, periodOf } from '../machine/served-request.ts'
+import { containerNamed } from '../node/kubelet/container-kind.ts'
+import type { PodRecord } from '../node/kubelet/pod-record.ts'
+import type { ContainerRecord } from '../node/runtime/runtime.ts'
+import { PERIOD, periodOf } from '../node/served-request.ts'
 import { type Millis, seconds, timestamp } from '../std/time.ts'
 import { cpuText, memoryText, sumOfUse, type Use, useOfContainer } from './use.ts'
 

@@ -4,11 +4,12 @@
  *
  * Left out: what disks and networks do; programs that slow each other down on a machine that is too small for them.
  */
+
+import { milliOf } from '../api/quantity-units.ts'
 import type { Container } from '../api/types.generated.ts'
-import { habitOf, workFor } from '../machine/images/habits.ts'
-import { milliOf } from '../machine/kubelet/amount.ts'
-import type { Process } from '../machine/runtime/process.ts'
-import { PERIOD } from '../machine/served-request.ts'
+import { habitOf, workFor } from '../images/habits.ts'
+import type { Process } from '../node/runtime/process.ts'
+import { PERIOD } from '../node/served-request.ts'
 import type { Millis } from '../std/time.ts'
 
 export interface Use {

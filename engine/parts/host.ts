@@ -1,5 +1,5 @@
 /** A machine as its administrator meets it: shells on it, its services, what its runtime says. Needed when somebody logs in. */
-import * as host from '../machine/host/host.ts'
+import * as host from '../node/host/host.ts'
 import { bringPart } from '../std/part.ts'
 
 bringPart('host', host)

@@ -1,5 +1,5 @@
 /** kubeadm, which makes clusters of machines. Needed when somebody runs it. */
-import * as kubeadm from '../machine/kubeadm/kubeadm.ts'
+import * as kubeadm from '../node/kubeadm/kubeadm.ts'
 import { bringPart } from '../std/part.ts'
 
 bringPart('kubeadm', kubeadm)

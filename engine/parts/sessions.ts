@@ -1,5 +1,5 @@
 /** What is typed into a running container: `kubectl exec` and `attach`. */
-import * as sessions from '../machine/session.ts'
+import * as sessions from '../node/session.ts'
 import { bringPart } from '../std/part.ts'
 
 bringPart('sessions', sessions)

@@ -1,5 +1,5 @@
 /** Lets an image that the repository builds itself run as a stand-in, although no registry has its name. */
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import { containersOf, type Inventory } from '../manifests/inventory.ts'
 import type { Fallback } from './image-fallback.ts'

@@ -1,6 +1,6 @@
 /** Which objects of an application fail only because another one does. Reports name the root cause alone. */
 import type { HorizontalPodAutoscaler, PersistentVolume, Service } from '../../api/types.generated.ts'
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { containersOf, type Entry, type Workload } from '../manifests/inventory.ts'

@@ -2,7 +2,7 @@
 import { doNow, type History, type Shared, sharedFrom } from '../../cluster/history.ts'
 import { PRESETS } from '../../cluster/presets/named.ts'
 import type { World } from '../../cluster/world.ts'
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { imageAssumptions } from '../images/assumptions.ts'
 import type { Applied } from '../manifests/apply.ts'

@@ -1,6 +1,6 @@
 /** Points from a workload that is not ready to the field of its manifest that is responsible, and suggests a fix. */
 import type { ContainerStatus } from '../../api/types.generated.ts'
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type FieldPath, findingAt } from '../manifests/identity.ts'

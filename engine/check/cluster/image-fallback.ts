@@ -1,6 +1,6 @@
 /** A modelled image can fail because of something that the checker does not know. It then runs as a stand-in instead. */
 import type { Pod } from '../../api/types.generated.ts'
-import type { ImageRule, ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import { untrustedImages } from '../images/untrusted.ts'
 import type { Assumption } from '../manifests/assumption.ts'

@@ -1,6 +1,6 @@
 /** Finds node labels that satisfy a set of node selector requirements. */
 import type { NodeSelectorRequirement } from '../../api/types.generated.ts'
-import { requirementHolds } from '../../machine/kubelet/seldom-admission.ts'
+import { requirementHolds } from '../../node/kubelet/seldom-admission.ts'
 import { grouped } from '../../std/grouped.ts'
 
 /** The values that each constrained label may have. Undefined stands for a label that is absent. */

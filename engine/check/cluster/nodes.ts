@@ -1,8 +1,9 @@
 /** The nodes of the cluster in which manifests are checked: described by the user, or inferred. */
+
+import { byteQuantity, cpuQuantity } from '../../api/quantity-units.ts'
 import type { Node } from '../../api/types.generated.ts'
 import { nodes as numberedMachines } from '../../cluster/presets/cluster.ts'
-import { byteQuantity, cpuQuantity } from '../../machine/kubelet/amount.ts'
-import type { MachineSpecification } from '../../machine/slice.ts'
+import type { MachineSpecification } from '../../node/slice.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Place } from '../manifests/finding.ts'
 import { type Entry, inventoryOf } from '../manifests/inventory.ts'

@@ -1,7 +1,7 @@
 /** Runs an installed application, and works out the verdict of each object and the root cause of each failure. */
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import type { Millis } from '../../std/time.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Applied } from '../manifests/apply.ts'

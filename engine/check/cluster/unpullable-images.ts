@@ -1,5 +1,5 @@
 /** Images that cannot be pulled, found without running the Pods that use them. */
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { findingAt } from '../manifests/identity.ts'

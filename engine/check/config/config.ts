@@ -1,5 +1,5 @@
 /** The contents of `kubefold.yaml`, with quantities and durations parsed. */
-import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
 import type { Choice } from '../lints/lints.ts'
 import type { ScenarioName } from '../scenarios/result.ts'
 

@@ -1,6 +1,6 @@
 /** The schema of `images` in `kubefold.yaml`. */
 import { z } from 'zod'
-import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { reject } from '../schema/problems.ts'
 import { bytes, duration, milliCpu } from '../schema/scalars.ts'
 

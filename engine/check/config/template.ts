@@ -2,7 +2,7 @@
  * The `kubefold.yaml` that `kubefold init` writes. Every entry is commented out: each would replace an assumption with a fact, and only the
  * user knows the facts.
  */
-import { byteQuantity, cpuQuantity } from '../../machine/kubelet/amount.ts'
+import { byteQuantity, cpuQuantity } from '../../api/quantity-units.ts'
 import type { NodePool } from './config.ts'
 import type { Survey } from './survey.ts'
 

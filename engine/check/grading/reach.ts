@@ -3,7 +3,7 @@ import type { Pod, Service } from '../../api/types.generated.ts'
 import { findAddress, isAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
-import { trace } from '../../machine/network/trace.ts'
+import { trace } from '../../node/network/trace.ts'
 import type { Check } from './exercise.ts'
 import type { Unmet } from './grade.ts'
 

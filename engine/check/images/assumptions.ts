@@ -1,9 +1,9 @@
 /** Lists the images of the input that run as stand-ins. */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { modelLimitOf } from '../../machine/images/stand-in/model-limits.ts'
-import { type ImageReference, parseImage } from '../../machine/runtime/image-reference.ts'
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
-import { resolveImage } from '../../machine/runtime/resolve-image.ts'
+import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
+import { resolveImage } from '../../images/registry/resolve-image.ts'
+import { modelLimitOf } from '../../images/stand-in/model-limits.ts'
 import { isList, isMap, treeAt } from '../../std/tree.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'

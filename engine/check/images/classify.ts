@@ -1,9 +1,10 @@
 /** Tells what happens to an image under given `ImageSettings`, without simulating anything. */
+
+import { type ImageReference, isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'
+import { OFFICIAL_NAMES } from '../../images/registry/official-names.ts'
+import { bareNameOf, type ImageUse, resolveImage, type Unavailability } from '../../images/registry/resolve-image.ts'
 import { editDistance } from '../../kubectl/suggest.ts'
-import { type ImageReference, isBadReference, parseImage } from '../../machine/runtime/image-reference.ts'
-import type { ImageRule, ImageSettings } from '../../machine/runtime/image-settings.ts'
-import { OFFICIAL_NAMES } from '../../machine/runtime/official-names.ts'
-import { bareNameOf, type ImageUse, resolveImage, type Unavailability } from '../../machine/runtime/resolve-image.ts'
 
 export type ImageClass =
   | { readonly is: 'modelled' }

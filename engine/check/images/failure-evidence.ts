@@ -1,10 +1,10 @@
 /** Collects what a failing container left behind, for judging whether its failure is real. */
 import type { Container, ContainerStatus, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { probedPortsOf } from '../../machine/images/stand-in/ports.ts'
-import { recordIn } from '../../machine/kubelet/resting-pod.ts'
-import { imageOf } from '../../machine/runtime/image-store.ts'
-import { textOf } from '../../machine/runtime/process.ts'
+import { probedPortsOf } from '../../images/stand-in/ports.ts'
+import { recordIn } from '../../node/kubelet/resting-pod.ts'
+import { imageOf } from '../../node/runtime/image-store.ts'
+import { textOf } from '../../node/runtime/process.ts'
 import { getSorted } from '../../std/sorted.ts'
 
 export interface Failure {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Pod } from '../../api/types.generated.ts'
 import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { type Cluster, cluster } from '../../index.ts'
-import type { ImageRule } from '../../machine/runtime/image-settings.ts'
 
 const IMAGE = 'registry.acme.example/web:1'
 

@@ -1,7 +1,7 @@
 /** Finds modelled images whose failure rests on something that is not modelled. */
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { doubtAbout } from './doubts.ts'
 import { failuresOf } from './failure-evidence.ts'
 

@@ -1,7 +1,7 @@
 /** Lints about image references and pull policies. */
 import type { Container } from '../../api/types.generated.ts'
-import { isBadReference, parseImage } from '../../machine/runtime/image-reference.ts'
-import { OFFICIAL_NAMES } from '../../machine/runtime/official-names.ts'
+import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { OFFICIAL_NAMES } from '../../images/registry/official-names.ts'
 import type { Lints, Result } from './lint.ts'
 
 /** Tools such as Skaffold and kustomize replace a bare name like `frontend` with the image that they built. */

@@ -2,7 +2,7 @@
 import { type KubeObject, keyFor, type ResourceName } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
-import type { ImageSettings } from '../../machine/runtime/image-settings.ts'
+import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import type { Applied } from '../manifests/apply.ts'
 import type { Finding } from '../manifests/finding.ts'
 import type { Inventory } from '../manifests/inventory.ts'

@@ -2,7 +2,7 @@
 import type { Container, Pod, Service, ServicePort } from '../../api/types.generated.ts'
 import { machinesOf } from '../../cluster/network.ts'
 import type { World } from '../../cluster/world.ts'
-import { connect } from '../../machine/network/trace.ts'
+import { connect } from '../../node/network/trace.ts'
 import { conditionOf } from '../manifests/pod-problems.ts'
 import { didYouMean } from '../schema/problems.ts'
 import { hasGuessedPorts } from './image-knowledge.ts'

@@ -1,9 +1,9 @@
 /** Root causes in a container's probes and lifecycle hooks. */
 import type { Container, Probe } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { isBadReference, parseImage } from '../../machine/runtime/image-reference.ts'
-import { ruleFor } from '../../machine/runtime/image-rules.ts'
-import type { ImageRule } from '../../machine/runtime/image-settings.ts'
+import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { ruleFor } from '../../images/registry/image-rules.ts'
+import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { seconds } from '../../std/time.ts'
 import { findEvent } from './cluster-state.ts'
 import type { Track } from './monitor.ts'

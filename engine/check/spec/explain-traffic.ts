@@ -2,7 +2,7 @@
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { podAt } from '../../machine/network/machine-network.ts'
+import { podAt } from '../../node/network/machine-network.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
 import { nameOf } from './objects.ts'
 import type { Problem } from './problem.ts'

@@ -3,7 +3,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import { machineOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
-import { runningContainer } from '../../machine/session.ts'
+import { runningContainer } from '../../node/session.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 

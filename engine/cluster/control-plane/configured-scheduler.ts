@@ -6,11 +6,11 @@
 
 import type { ClientFact } from '../../client/component.ts'
 import { viewOf } from '../../client/view.ts'
-import { DIALLED, urlOf } from '../../machine/images/http-clients.ts'
-import { type HttpRequest, isFetchFailure } from '../../machine/images/program.ts'
-import { readSchedulerFile } from '../../machine/images/scheduler-file.ts'
-import { withOutput } from '../../machine/log.ts'
-import { HOST, type Machine } from '../../machine/slice.ts'
+import { DIALLED, urlOf } from '../../images/http-clients.ts'
+import { type HttpRequest, isFetchFailure } from '../../images/program.ts'
+import { readSchedulerFile } from '../../images/scheduler-file.ts'
+import { withOutput } from '../../node/log.ts'
+import { HOST, type Machine } from '../../node/slice.ts'
 import { type Configuration, unsupported } from '../../scheduler/configuration.ts'
 import {
   configuredScheduler,

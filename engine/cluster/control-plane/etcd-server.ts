@@ -7,7 +7,7 @@
  */
 import { isAnswering } from '../../etcd/raft/group.ts'
 import type { Member } from '../../etcd/raft/member.ts'
-import type { HttpRequest, HttpResponse } from '../../machine/images/program.ts'
+import type { HttpRequest, HttpResponse } from '../../images/program.ts'
 import { readCertificate } from '../../std/certificate.ts'
 import { sha1 } from '../../std/digests.ts'
 import { getSorted } from '../../std/sorted.ts'

@@ -6,7 +6,7 @@
  * Left out: revisions go on instead of going back; one member with such a directory is enough; the way back to the old directory.
  */
 import { EMPTY_LOG } from '../../etcd/change-log.ts'
-import type { Machine } from '../../machine/slice.ts'
+import type { Machine } from '../../node/slice.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { planeOf } from './reach.ts'

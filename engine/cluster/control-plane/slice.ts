@@ -5,7 +5,7 @@
 import type { Members } from '../../etcd/raft/group.ts'
 import type { RaftFact } from '../../etcd/raft/member.ts'
 import type { Store } from '../../etcd/store.ts'
-import type { Encryption } from '../../machine/images/server-files.ts'
+import type { Encryption } from '../../images/server-files.ts'
 import type { Sorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 

@@ -4,9 +4,9 @@
  *
  * Left out: disks that fill, clocks that drift.
  */
-import { bootMachine, crashMachine } from '../../machine/boot.ts'
-import { leaseRenewTime } from '../../machine/heartbeat.ts'
-import { leasePatch } from '../../machine/node.ts'
+import { bootMachine, crashMachine } from '../../node/boot.ts'
+import { leaseRenewTime } from '../../node/heartbeat.ts'
+import { leasePatch } from '../../node/node.ts'
 import { withoutItems } from '../../std/agenda.ts'
 import { part } from '../../std/part.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'

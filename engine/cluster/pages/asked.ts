@@ -2,7 +2,7 @@
 import type { Draft, KubeObject, ResourceName } from '../../api/object.ts'
 import { looking } from '../../apiserver/bootstrap/look.ts'
 import { listObjects } from '../../etcd/store.ts'
-import type { HttpResponse } from '../../machine/images/program.ts'
+import type { HttpResponse } from '../../images/program.ts'
 import { expositionText, type Family } from '../../metrics/exposition/text.ts'
 import { atOf, type World } from '../world.ts'
 

@@ -6,9 +6,9 @@
  */
 import type { Node } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
-import { iptablesRules } from '../../machine/proxy/iptables.ts'
 import { kubeProxyMetrics } from '../../metrics/exposition/kube-proxy.ts'
 import { programMetrics } from '../../metrics/exposition/program.ts'
+import { iptablesRules } from '../../node/proxy/iptables.ts'
 import { microTimestamp } from '../../std/time.ts'
 import { proxyingOn } from '../network.ts'
 import { cohortOf, machineOf } from '../world.ts'

@@ -6,7 +6,6 @@
  */
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
-import { recordsIn } from '../../machine/kubelet/resting-pod.ts'
 import { cadvisorMetrics } from '../../metrics/exposition/cadvisor.ts'
 import { kubeletMetrics } from '../../metrics/exposition/kubelet.ts'
 import { kubeletConfigurationOf } from '../../metrics/exposition/kubelet-configuration.ts'
@@ -14,6 +13,7 @@ import { type MeasuredMachine, measured } from '../../metrics/exposition/measure
 import { processMetrics } from '../../metrics/exposition/program.ts'
 import { resourceMetrics } from '../../metrics/exposition/resource.ts'
 import { summary } from '../../metrics/exposition/summary.ts'
+import { recordsIn } from '../../node/kubelet/resting-pod.ts'
 import { cohortOf, machineOf, type World } from '../world.ts'
 import { type Asked, json, metrics, nothingThere, type Pages, text } from './asked.ts'
 

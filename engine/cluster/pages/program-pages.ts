@@ -1,12 +1,12 @@
 /** `/metrics` of the programs that run in Pods: those of a control plane on machines, and CoreDNS. */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import { recordIn } from '../../machine/kubelet/resting-pod.ts'
 import { controllerManagerMetrics, type Queued } from '../../metrics/exposition/controllers.ts'
 import { corednsMetrics } from '../../metrics/exposition/coredns.ts'
 import { leaderMetrics, processMetrics, programMetrics } from '../../metrics/exposition/program.ts'
 import { podResourceMetrics, schedulerMetrics } from '../../metrics/exposition/scheduler.ts'
 import type { Family } from '../../metrics/exposition/text.ts'
+import { recordIn } from '../../node/kubelet/resting-pod.ts'
 import { part } from '../../std/part.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'

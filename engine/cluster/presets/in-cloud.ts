@@ -1,7 +1,7 @@
 /** Clusters on rented machines. */
 import { newCloud } from '../../controllers/cloud/cloud.ts'
 import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
-import type { MachineSpecification } from '../../machine/slice.ts'
+import type { MachineSpecification } from '../../node/slice.ts'
 import { drawing } from '../../std/draw.ts'
 import { minutes } from '../../std/time.ts'
 import { act, settle } from '../run.ts'

@@ -2,8 +2,8 @@
  * The internet as far as the engine brings it along: what projects publish for people to install, by the addresses that their guides name
  * (whichever version is asked for, it is the one there is), and the first of all pages, which guides have a Pod fetch.
  */
-import type { FetchFailure, HttpRequest, HttpResponse } from '../../machine/images/program.ts'
-import { KNOWN_AUTHORITY } from '../../machine/images/trust.ts'
+import type { FetchFailure, HttpRequest, HttpResponse } from '../../images/program.ts'
+import { KNOWN_AUTHORITY } from '../../images/trust.ts'
 import { addressOf } from '../internet.ts'
 import { ADD_ONS } from './add-ons.ts'
 import { FLANNEL } from './flannel.ts'

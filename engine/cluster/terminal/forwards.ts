@@ -6,10 +6,10 @@
  */
 import type { Pod } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
+import type { FetchFailure, HttpRequest, HttpResponse } from '../../images/program.ts'
+import { headerOf } from '../../images/web-server.ts'
 import type { Forward } from '../../kubectl/commands/port-forward.ts'
 import type { ApiPort } from '../../kubectl/commands/proxy.ts'
-import type { FetchFailure, HttpRequest, HttpResponse } from '../../machine/images/program.ts'
-import { headerOf } from '../../machine/images/web-server.ts'
 import type { Frame } from '../../shell/state.ts'
 import { withoutPort } from '../../std/host.ts'
 import { part } from '../../std/part.ts'

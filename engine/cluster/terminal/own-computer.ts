@@ -3,7 +3,7 @@
  *
  * Left out: processes, disks and packages of this computer.
  */
-import { hostname, type Identity, id, type Tell, uname, whoami } from '../../machine/images/identity.ts'
+import { hostname, type Identity, id, type Tell, uname, whoami } from '../../images/identity.ts'
 import { atOnce, type Command, handingOver } from '../../shell/command.ts'
 import { cfssl, cfssljson } from '../../shell/commands/openssl/cfssl.ts'
 import { openssl } from '../../shell/commands/openssl/openssl.ts'

@@ -1,11 +1,11 @@
 /** `podman` and `docker` at the learner's own computer. What is pushed, every machine can fetch. */
-import type { Shelf } from '../../machine/podman/podman.ts'
+import type { Shelf } from '../../node/podman/podman.ts'
 import type { Command } from '../../shell/command.ts'
 import { part } from '../../std/part.ts'
 import { setSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
 
-const code = part<typeof import('../../machine/podman/podman.ts')>('podman')
+const code = part<typeof import('../../node/podman/podman.ts')>('podman')
 
 interface Desk {
   world: World

@@ -6,8 +6,8 @@
 import { failure, type Status } from '../../api/status.ts'
 import { badRequest } from '../../apiserver/refusals.ts'
 import type { KubeletQuestion } from '../../apiserver/subresources/kubelet.ts'
-import type { MachineFact } from '../../machine/fact.ts'
-import { SOCKET, unavailable } from '../../machine/host/kubelet-problem.ts'
+import type { MachineFact } from '../../node/fact.ts'
+import { SOCKET, unavailable } from '../../node/host/kubelet-problem.ts'
 import {
   closeSession,
   containerState,
@@ -18,7 +18,7 @@ import {
   sessionState,
   typeIntoContainer,
   typeIntoSession,
-} from '../../machine/session.ts'
+} from '../../node/session.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { hexId } from '../../std/hex-id.ts'
 import { restOf } from '../../std/rest-of.ts'

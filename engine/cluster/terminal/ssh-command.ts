@@ -6,8 +6,8 @@
  * Left out: other accounts than root's, tunnels, agents, configuration.
  */
 
-import { sessionState, typeIntoSession } from '../../machine/session.ts'
-import { HOST } from '../../machine/slice.ts'
+import { sessionState, typeIntoSession } from '../../node/session.ts'
+import { HOST } from '../../node/slice.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import { restOf } from '../../std/rest-of.ts'

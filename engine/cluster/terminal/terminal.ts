@@ -2,7 +2,7 @@
  * A terminal: a shell, its home directory, and what it has printed. The learner's own computer, from which kubectl reaches the
  * cluster. Plain data like everything else, so a command that runs on (`get -w`, `logs -f`, `sleep`) is part of the world.
  */
-import { directory, type Files, type FileTree, fileTree, textFile, withText } from '../../machine/runtime/file-tree.ts'
+import { directory, type Files, type FileTree, fileTree, textFile, withText } from '../../images/file-tree.ts'
 import { directoryOf, isIdle, newShell, readsInput, type Shell } from '../../shell/state.ts'
 import { emptySorted, getSorted, lastKey, type Sorted, setSorted, sortedEntries } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'

@@ -3,8 +3,8 @@
  * No real tool shows all of it at once: on real machines it takes tcpdump, ip route and iptables, on each of them.
  */
 import { collectionOf } from '../../etcd/store.ts'
-import type { Hop, Packet } from '../../machine/network/packet.ts'
-import { trace } from '../../machine/network/trace.ts'
+import type { Hop, Packet } from '../../node/network/packet.ts'
+import { trace } from '../../node/network/trace.ts'
 import type { Finished } from '../../shell/command.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { findAddress, machinesOf } from '../network.ts'

@@ -1,6 +1,6 @@
 /** What a route changes in a request on its way in, in the answer on its way out, and where it sends somebody instead. */
-import type { HttpRequest, HttpResponse } from '../../machine/images/program.ts'
-import { headerOf } from '../../machine/images/web-server.ts'
+import type { HttpRequest, HttpResponse } from '../../images/program.ts'
+import { headerOf } from '../../images/web-server.ts'
 import { withoutPort } from '../../std/host.ts'
 import type { Filter, HeaderChanges, Listener, PathChange, Redirect, RouteMatch } from './objects.ts'
 

@@ -5,8 +5,9 @@
  * Left out: metrics of networks, disks, processes and pressure, and of memory what is not the working set; groups of system services and of
  * the pause containers.
  */
+
+import { amountOf, milliOf } from '../../api/quantity-units.ts'
 import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
-import { amountOf, milliOf } from '../../machine/kubelet/amount.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
 import type { MeasuredContainer, MeasuredMachine, MeasuredPod, Usage } from './measured.ts'
 import { coreSeconds, unixSeconds } from './resource.ts'

@@ -4,8 +4,9 @@
  * Upstream: github.com/coredns/coredns/plugin/metrics
  * Left out: questions and answers, and how long they take (`coredns_dns_requests_total`); what it keeps for later.
  */
-import { parseCorefile } from '../../dns/corefile.ts'
-import { BANNER } from '../../machine/images/coredns.ts'
+
+import { BANNER } from '../../images/coredns.ts'
+import { parseCorefile } from '../../node/dns/corefile.ts'
 import { type Family, gauge } from './text.ts'
 
 /** They set the server up, and are not asked for answers. */

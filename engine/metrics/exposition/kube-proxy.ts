@@ -4,8 +4,8 @@
  * Upstream: pkg/proxy/metrics
  * Left out: what it counts and how long things take.
  */
-import type { Chains, Match, Tables } from '../../machine/network/rule.ts'
-import type { ProxyMode } from '../../machine/proxy/mode.ts'
+import type { Chains, Match, Tables } from '../../node/network/rule.ts'
+import type { ProxyMode } from '../../node/proxy/mode.ts'
 import { type Family, gauge, type Sample } from './text.ts'
 
 const rulesIn = (chains: Chains): number =>

@@ -4,8 +4,8 @@
  * Upstream: pkg/kubelet/apis/config/v1beta1/defaults.go
  * Left out: that a kubelet goes by its file as it was when it started; flags.
  */
-import { fileOn, KUBELET_CONFIG } from '../../machine/host/files.ts'
-import type { Machine } from '../../machine/slice.ts'
+import { fileOn, KUBELET_CONFIG } from '../../node/host/files.ts'
+import type { Machine } from '../../node/slice.ts'
 import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 

@@ -4,7 +4,7 @@
  * Upstream: pkg/kubelet/metrics
  * Left out: what it counts and how long things take; probes; inodes of volumes.
  */
-import { recordsIn } from '../../machine/kubelet/resting-pod.ts'
+import { recordsIn } from '../../node/kubelet/resting-pod.ts'
 import type { MeasuredMachine, MeasuredVolume } from './measured.ts'
 import { programMetrics } from './program.ts'
 import { byLabel, type Family, gauge, type Sample } from './text.ts'

@@ -5,9 +5,9 @@
  * Left out: what it counts (attempts, events) and how long things take.
  */
 import { wholePodAmounts } from '../../api/pod-amounts.ts'
+import { amountOf } from '../../api/quantity-units.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { amountOf } from '../../machine/kubelet/amount.ts'
 import { waitingPods } from '../../scheduler/queue.ts'
 import type { Scheduler } from '../../scheduler/slice.ts'
 import { sortedValues } from '../../std/sorted.ts'

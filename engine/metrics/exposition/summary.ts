@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1
  * Left out: network, io, psi, inodes, page faults, process ids, logs; the system's own containers but for `pods`.
  */
-import { amountOf } from '../../machine/kubelet/amount.ts'
-import { allocatableMemory } from '../../machine/node-status.ts'
+import { amountOf } from '../../api/quantity-units.ts'
+import { allocatableMemory } from '../../node/node-status.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { Disk, MeasuredContainer, MeasuredMachine, MeasuredPod, MeasuredVolume, Usage } from './measured.ts'
 

@@ -5,20 +5,20 @@ import {
   flannelSees,
   flannelStarts,
   withNode,
-} from '../../../engine/machine/network/flannel.ts'
-import { addPod } from '../../../engine/machine/network/host-local.ts'
-import { type MachineNetwork, machineNetwork } from '../../../engine/machine/network/machine-network.ts'
-import type { Machines } from '../../../engine/machine/network/machines.ts'
-import type { Place } from '../../../engine/machine/network/packet.ts'
-import type { Protocol } from '../../../engine/machine/network/rule.ts'
-import { type ProxyMode, proxyTables } from '../../../engine/machine/proxy/mode.ts'
+} from '../../../engine/node/network/flannel.ts'
+import { addPod } from '../../../engine/node/network/host-local.ts'
+import { type MachineNetwork, machineNetwork } from '../../../engine/node/network/machine-network.ts'
+import type { Machines } from '../../../engine/node/network/machines.ts'
+import type { Place } from '../../../engine/node/network/packet.ts'
+import type { Protocol } from '../../../engine/node/network/rule.ts'
+import { type ProxyMode, proxyTables } from '../../../engine/node/proxy/mode.ts'
 import {
   type EndpointSlice,
   type ProxyNode,
   type ProxyView,
   SERVICE_NAME_LABEL,
   type Service,
-} from '../../../engine/machine/proxy/objects.ts'
+} from '../../../engine/node/proxy/objects.ts'
 import { drawing } from '../../../engine/std/draw.ts'
 import { formatIpv4, parseIpv4 } from '../../../engine/std/ipv4.ts'
 import { emptySorted } from '../../../engine/std/sorted.ts'

@@ -1,7 +1,7 @@
 /** snapshot: what the commands on the nodes and in the pods show, of all that the cluster put there. */
-import { parseResolvConf } from '../../../engine/dns/resolver.ts'
-import { FLANNEL_CONDITION, flannelAnnotations, subnetEnv } from '../../../engine/machine/network/flannel.ts'
-import { addPod, removePod } from '../../../engine/machine/network/host-local.ts'
+import { parseResolvConf } from '../../../engine/node/dns/resolver.ts'
+import { FLANNEL_CONDITION, flannelAnnotations, subnetEnv } from '../../../engine/node/network/flannel.ts'
+import { addPod, removePod } from '../../../engine/node/network/host-local.ts'
 import {
   bridgeFdb,
   bridgeLink,
@@ -14,14 +14,14 @@ import {
   podIpRoute,
   sysctlText,
   vxlanText,
-} from '../../../engine/machine/network/ip-command.ts'
-import { iptablesSave } from '../../../engine/machine/network/iptables-save.ts'
-import type { MachineNetwork } from '../../../engine/machine/network/machine-network.ts'
-import type { TableName } from '../../../engine/machine/network/rule.ts'
-import { machineTables } from '../../../engine/machine/network/tables.ts'
-import { iptablesShown } from '../../../engine/machine/proxy/mode.ts'
-import { nftList } from '../../../engine/machine/proxy/nft-table.ts'
-import { nftablesRules } from '../../../engine/machine/proxy/nftables.ts'
+} from '../../../engine/node/network/ip-command.ts'
+import { iptablesSave } from '../../../engine/node/network/iptables-save.ts'
+import type { MachineNetwork } from '../../../engine/node/network/machine-network.ts'
+import type { TableName } from '../../../engine/node/network/rule.ts'
+import { machineTables } from '../../../engine/node/network/tables.ts'
+import { iptablesShown } from '../../../engine/node/proxy/mode.ts'
+import { nftList } from '../../../engine/node/proxy/nft-table.ts'
+import { nftablesRules } from '../../../engine/node/proxy/nftables.ts'
 import type { ReplayedItem } from '../replay.ts'
 import { type Addresses, COREDNS, type Fixtures, fixturesView, networks, podUid, proxyNodes } from './cluster.ts'
 import { filesIn, readJson, readShared } from './files.ts'

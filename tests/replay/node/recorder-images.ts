@@ -1,5 +1,5 @@
 /** The images of the recorder, under well-known names: scenario inputs. What they run is in the catalogue of programs. */
-import { digestOf, type RegistryImage } from '../../../engine/machine/runtime/image-content.ts'
+import { digestOf, type RegistryImage } from '../../../engine/images/registry/image-content.ts'
 
 type Content = Omit<RegistryImage, 'repository' | 'tags' | 'digest' | 'sizeBytes'>
 

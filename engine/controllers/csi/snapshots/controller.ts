@@ -7,9 +7,9 @@
  */
 import { equalJson } from '../../../api/equal.ts'
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf, type ResourceName } from '../../../api/object.ts'
+import { byteQuantity } from '../../../api/quantity-units.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../../client/controller.ts'
-import { byteQuantity } from '../../../machine/kubelet/amount.ts'
 import { timestamp, unixTimestamp } from '../../../std/time.ts'
 import { create, patch, record, remove, update, updateStatus } from '../../ask.ts'
 import { oneStep, withoutFinalizer } from '../../steps.ts'

@@ -5,9 +5,9 @@
  * Left out: sources in other namespaces; that a block device may not become a file system.
  */
 import { keyFor } from '../../../api/object.ts'
+import { amountOf } from '../../../api/quantity-units.ts'
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../../api/types.generated.ts'
 import type { View } from '../../../client/controller.ts'
-import { amountOf } from '../../../machine/kubelet/amount.ts'
 import { CLAIMS, VOLUMES } from '../provisioning.ts'
 import { CONTENTS, SNAPSHOTS, type Snapshot, type SnapshotContent } from './objects.ts'
 

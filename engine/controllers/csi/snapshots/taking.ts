@@ -7,9 +7,9 @@
  * that take longer to be ready than to copy.
  */
 import { isDeleting } from '../../../api/object.ts'
+import { amountOf } from '../../../api/quantity-units.ts'
 import type { PersistentVolume } from '../../../api/types.generated.ts'
 import type { Command, View } from '../../../client/controller.ts'
-import { amountOf } from '../../../machine/kubelet/amount.ts'
 import { EPOCH } from '../../../std/time.ts'
 import { patchStatus, update } from '../../ask.ts'
 import { oneStep, withoutFinalizer } from '../../steps.ts'

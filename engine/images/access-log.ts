@@ -1,0 +1,20 @@
+/** The lines that nginx and many other servers write about each request. */
+import { MONTHS } from '../std/months.ts'
+import { EPOCH, unixTimestamp } from '../std/time.ts'
+import type { HttpRequest, HttpResponse, ProgramHost } from './program.ts'
+import { headerOf } from './web-server.ts'
+
+/** `05/Jan/2026:09:00:00 +0000` */
+export function logTime(now: number): string {
+  const [date = '', time = ''] = unixTimestamp(EPOCH + now)
+    .slice(0, -1)
+    .split('T')
+  const [year, month, day] = date.split('-')
+  return `${day}/${MONTHS[Number(month) - 1]}/${year}:${time} +0000`
+}
+
+export function accessLine(request: HttpRequest, response: HttpResponse, host: ProgramHost): string {
+  const agent = headerOf(request, 'user-agent', '-')
+  const [client] = request.remote.split(':')
+  return `${client} - - [${logTime(host.now())}] "${request.method} ${request.path} HTTP/1.1" ${response.code} ${response.body.length} "-" "${agent}" "-"\n`
+}

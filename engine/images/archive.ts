@@ -1,0 +1,211 @@
+/**
+ * `tar`, which is how `kubectl cp` gets files into a container and out. An archive is bytes; here each is one character of a text.
+ *
+ * Upstream: busybox 1.36, GNU tar 1.34, POSIX ustar
+ * Left out: other compression than gzip's, owners and times of members, devices.
+ */
+import { absolutePath, afterInput, type Command, type CommandHost, type Finished } from '../shell/command.ts'
+import { joinLines, readArguments } from '../shell/commands/arguments.ts'
+import { bytesOf } from '../shell/commands/hexdump.ts'
+import { matchesPattern } from '../shell/pattern.ts'
+import { textOfUtf8 } from '../std/base64.ts'
+import { gunzip, gzip, isGzip } from '../std/gzip.ts'
+import {
+  ARCHIVE_END,
+  bytesIn,
+  DIRECTORY,
+  fileMember,
+  folderMember,
+  lettersFor,
+  type Member,
+  membersOf,
+} from '../std/ustar.ts'
+import { type FileProblemFound, type FileTree, isProblem, parentOf } from './file-tree.ts'
+import type { ProgramHost } from './program.ts'
+import { BUSYBOX_PATH } from './registry/image-files.ts'
+import { PROBLEM_WORDS } from './tree-files.ts'
+
+interface Asked {
+  readonly does: 'create' | 'extract' | 'list'
+  readonly file: string
+  readonly directory: string
+  readonly isTelling: boolean
+  readonly isZipped: boolean
+  /** What is unpacked is printed. */
+  readonly isPrinted: boolean
+  readonly names: readonly string[]
+  readonly excluded: readonly string[]
+  /** So many folders at the beginning of each name are left off. */
+  readonly stripped: number
+}
+
+const DOES = [
+  ['c', 'create'],
+  ['x', 'extract'],
+  ['t', 'list'],
+] as const
+
+/** `!` and `/` stand for options without a letter. Times and owners are not kept, so there is nothing to be said of them. */
+const GRAMMAR = {
+  flags: 'cxtvzOmpo',
+  values: 'fC!/',
+  lines: '!',
+  long: {
+    create: 'c',
+    extract: 'x',
+    list: 't',
+    file: 'f',
+    directory: 'C',
+    verbose: 'v',
+    gzip: 'z',
+    'to-stdout': 'O',
+    exclude: '!',
+    'strip-components': '/',
+    'no-same-owner': 'o',
+    'no-same-permissions': 'o',
+  },
+}
+
+const MODELLED = 'tar: kubefold models -c, -x and -t, with -f, -C, -v, -z, -O, --exclude and --strip-components\n'
+
+/** `tar xfz FILE`: a first word without a hyphen is letters, whose values follow in their order. */
+function withHyphens([name = '', first = '', ...rest]: readonly string[]): readonly string[] {
+  if (first.startsWith('-')) return [name, first, ...rest]
+  const options = [...first].flatMap((letter) => [`-${letter}`, ...rest.splice(0, 'fC'.includes(letter) ? 1 : 0)])
+  return [name, ...options, ...rest]
+}
+
+/** Undefined where something else is asked than is modelled. */
+function askedOf({ argv, directory }: CommandHost): Asked | undefined {
+  const read = readArguments(withHyphens(argv), GRAMMAR)
+  if (typeof read === 'string') return undefined
+  const { flags, values, operands } = read
+  const does = DOES.find(([letter]) => flags.has(letter))?.[1]
+  return (
+    does && {
+      does,
+      file: values.f ?? '-',
+      directory: absolutePath(directory, values.C ?? '.'),
+      isTelling: flags.has('v'),
+      isZipped: flags.has('z'),
+      isPrinted: flags.has('O'),
+      names: operands,
+      excluded: values['!']?.split('\n') ?? [],
+      stripped: Number(values['/'] ?? 0),
+    }
+  )
+}
+
+/** A pattern may stand for any folder or file on the way to a member. */
+const isExcluded = ({ excluded }: Asked, name: string): boolean =>
+  excluded.some((pattern) => matchesPattern(`/${name}/`, `*/${pattern}/*`))
+
+const isAtOrBelow = (name: string, wanted: string): boolean => `${name}/`.startsWith(wanted.replace(/\/*$/, '/'))
+
+const FILES = ['0', '\0', '7']
+
+function makeParents(files: FileTree, path: string): void {
+  if (path === '' || files.stat(path)) return
+  makeParents(files, parentOf(path))
+  files.makeDirectory(path)
+}
+
+const cannotOpen = (name: string, { problem }: FileProblemFound): string =>
+  `tar: can't open '${name}': ${PROBLEM_WORDS[problem]}\n`
+
+/** What went wrong with one member, if anything did. */
+function extract(files: FileTree, { directory, stripped }: Asked, { name, mode, kind, bytes }: Member): string {
+  const parts = name.split('/').filter(Boolean).slice(stripped)
+  if (parts.length === 0) return ''
+  const path = absolutePath(directory, parts.join('/'))
+  if (kind === DIRECTORY) makeParents(files, path)
+  if (!FILES.includes(kind)) return ''
+  makeParents(files, parentOf(path))
+  const found = files.write(path, textOfUtf8(bytesIn(bytes)), mode & 0o777)
+  return found ? cannotOpen(name, found) : ''
+}
+
+/** A file, or a folder and all below it. */
+function packed(files: FileTree, asked: Asked, path: string, name: string): string {
+  if (isExcluded(asked, name)) return ''
+  const node = files.stat(path)
+  if (node?.kind !== 'directory') return fileMember(name, node?.mode ?? 0o644, node?.text ?? '')
+  const inside = files.list(path)
+  const rest = isProblem(inside)
+    ? []
+    : inside.map((entry) => packed(files, asked, `${path}/${entry}`, `${name}/${entry}`))
+  return folderMember(name, node.mode) + rest.join('')
+}
+
+const bare = (name: string): string => name.replace(/^\/+/, '') || '.'
+
+function create(files: FileTree, asked: Asked): Finished {
+  const { directory, names } = asked
+  const found = names.map((name) => ({ name, path: absolutePath(directory, name) }))
+  const missing = found.filter(({ path }) => !files.stat(path))
+  const there = found.filter((one) => !missing.includes(one))
+  const told = files.lstat(BUSYBOX_PATH) ? "removing leading '/'" : "Removing leading `/'"
+  const removed = names.some((name) => name.startsWith('/')) ? `tar: ${told} from member names\n` : ''
+  const lost = missing.map(({ name }) => `tar: ${name}: No such file or directory\n`).join('')
+  const out = there.map(({ name, path }) => packed(files, asked, path, bare(name))).join('') + ARCHIVE_END
+  return { out, err: removed + lost, ...(lost && { code: 1 }) }
+}
+
+/** Whoever unpacks sees by itself whether there is something to unzip. */
+function unzipped(archive: string): string {
+  const bytes = bytesOf(archive)
+  return lettersFor(isGzip(bytes) ? (gunzip(bytes) ?? []) : bytes)
+}
+
+// ---- the command ----
+
+type Holder = Pick<ProgramHost, 'files'>
+
+const listOf = (members: readonly Member[]): string => joinLines(members.map(({ name }) => name))
+
+function pack(files: FileTree, asked: Asked, directory: string): Finished {
+  const { out: archive = '', err = '', ...ended } = create(files, asked)
+  const out = asked.isZipped ? lettersFor(gzip(bytesIn(archive))) : archive
+  const listed = asked.isTelling ? listOf(membersOf(archive)) : ''
+  if (asked.file === '-') return { ...ended, out, err: err + listed }
+  const refused = files.write(absolutePath(directory, asked.file), out)
+  return refused ? { err: cannotOpen(asked.file, refused), code: 1 } : { ...ended, out: listed, err }
+}
+
+function unpack(files: FileTree, asked: Asked, members: readonly Member[]): Finished {
+  if (asked.does === 'list') return { out: listOf(members) }
+  if (asked.isPrinted) return { out: members.map(({ bytes }) => textOfUtf8(bytesIn(bytes))).join('') }
+  const err = members.map((one) => extract(files, asked, one)).join('')
+  return { ...(asked.isTelling && { out: listOf(members) }), err, ...(err && { code: 1 }) }
+}
+
+/** Unpacks the members that are named, or all. */
+function unpackNamed(files: FileTree, asked: Asked, archive: string): Finished {
+  const { names } = asked
+  const all = membersOf(unzipped(archive))
+  const isNamed = ({ name }: Member) => names.length === 0 || names.some((wanted) => isAtOrBelow(name, wanted))
+  const done = unpack(
+    files,
+    asked,
+    all.filter((one) => isNamed(one) && !isExcluded(asked, one.name)),
+  )
+  const absent = names.filter((wanted) => !all.some(({ name }) => isAtOrBelow(name, wanted)))
+  const err = (done.err ?? '') + joinLines(absent.map((name) => `tar: ${name}: not found in archive`))
+  return absent.length > 0 ? { ...done, err, code: 1 } : done
+}
+
+function run(files: FileTree, command: CommandHost, input: string): Finished {
+  const asked = askedOf(command)
+  if (!asked) return { err: MODELLED, code: 1 }
+  if (asked.does === 'create') return pack(files, asked, command.directory)
+  const archive = asked.file === '-' ? input : files.read(absolutePath(command.directory, asked.file))
+  return isProblem(archive) ? { err: cannotOpen(asked.file, archive), code: 1 } : unpackNamed(files, asked, archive)
+}
+
+const readsInput = (asked: Asked | undefined): boolean => asked?.file === '-' && asked.does !== 'create'
+
+export const tar = (host: Holder): Command =>
+  afterInput(
+    (command) => readsInput(askedOf(command)),
+    (input, command) => run(host.files(), command, input),
+  ) as Command

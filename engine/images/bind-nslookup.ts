@@ -1,0 +1,109 @@
+/**
+ * `nslookup` where dig is too. It goes through the search list until there is such a name, and says only how that ended; that of busybox
+ * tells of every question.
+ *
+ * Upstream: BIND 9.18's nslookup
+ * Left out: its own prompt, options other than `-type`.
+ */
+import { type Answer, absolute, type Query, type RecordType, type ResourceRecord } from '../node/dns/message.ts'
+import { candidates, type ResolverConfig } from '../node/dns/resolver.ts'
+import type { Finished } from '../shell/command.ts'
+import { type Asker, resolverConfig, reverseName } from './asker.ts'
+
+const bare = (name: string): string => name.replace(/(.)\.$/, '$1')
+
+const SOA_FIELDS = ['origin', 'mail addr', 'serial', 'refresh', 'retry', 'expire', 'minimum']
+
+const soaText = (data: string): string =>
+  data
+    .split(' ')
+    .map((value, at) => `\t${SOA_FIELDS[at]} = ${bare(value)}\n`)
+    .join('')
+
+const WORDS: Partial<Record<RecordType, string>> = {
+  CNAME: 'canonical name',
+  MX: 'mail exchanger',
+  NS: 'nameserver',
+  PTR: 'name',
+  SRV: 'service',
+  TXT: 'text',
+}
+
+function recordText({ name, type, data }: ResourceRecord): string {
+  if (type === 'A' || type === 'AAAA') return `Name:\t${bare(name)}\nAddress: ${data}\n`
+  return type === 'SOA' ? `${bare(name)}\n${soaText(data)}` : `${bare(name)}\t${WORDS[type]} = ${data}\n`
+}
+
+const textOf = ({ answer }: Answer): string => answer.map(recordText).join('')
+
+interface Wanted {
+  readonly name: string
+  readonly server: string | undefined
+  /** Nothing was said of it: both kinds of addresses are asked for. */
+  readonly type: RecordType | undefined
+}
+
+function wantedOf(argv: readonly string[]): Wanted {
+  const [name = '', server] = argv.slice(1).filter((word) => !word.startsWith('-'))
+  const type = argv.map((word) => /^-(?:q|qt|query|querytype|ty|type)=(\w+)$/i.exec(word)?.[1]).find(Boolean)
+  return { name, server, type: type?.toUpperCase() as RecordType | undefined }
+}
+
+const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/
+
+/** Where a name leads that is only another name for something. */
+const endOf = ({ answer }: Answer, name: string): string =>
+  answer.filter(({ type }) => type === 'CNAME').at(-1)?.data ?? name
+
+/** A name with enough dots is taken as it is, and nothing else is tried. */
+function namesFor(name: string, config: ResolverConfig): readonly string[] {
+  const [first = '', ...others] = candidates(name, config)
+  return first === absolute(name) ? [first] : [first, ...others]
+}
+
+type Ask = (query: Query) => Answer | undefined
+
+/** The first name that exists, or the last that does not. */
+function firstFound(ask: Ask, names: readonly string[], type: RecordType): readonly [string, Answer | undefined] {
+  for (const name of names) {
+    const answer = ask({ name, type })
+    if (answer?.rcode !== 'NXDOMAIN' || name === names.at(-1)) return [name, answer]
+  }
+  return ['', undefined]
+}
+
+/** What is said of a name that exists. Addresses of the newer kind are asked for when those of the older have come. */
+function found(ask: Ask, { name, type }: Wanted, full: string, answer: Answer): string {
+  const source = answer.flags.includes('aa') ? '' : 'Non-authoritative answer:\n'
+  const end = endOf(answer, full)
+  const newer = type ? undefined : ask({ name: end, type: 'AAAA' })
+  const records = textOf(answer) + (newer ? textOf(newer) : '')
+  return source + (records || `*** Can't find ${type ? name : bare(end)}: No answer\n`)
+}
+
+function backwards(ask: Ask, address: string): Finished {
+  const name = reverseName(address)
+  const answer = ask({ name, type: 'PTR' })
+  if (answer?.rcode === 'NOERROR') return { out: `${textOf(answer)}\n` }
+  return { out: `** server can't find ${bare(name)}: ${answer?.rcode ?? 'SERVFAIL'}\n\n`, code: 1 }
+}
+
+const silence = (server: string): Finished => ({
+  out: `${`;; communications error to ${server}#53: timed out\n`.repeat(3)};; no servers could be reached\n\n`,
+  code: 1,
+})
+
+export function bindNslookup(host: Asker, argv: readonly string[]): Finished {
+  const wanted = wantedOf(argv)
+  if (wanted.name === '') return { err: 'nslookup: kubefold needs the name in the same line\n', code: 1 }
+  const config = resolverConfig(host)
+  const server = wanted.server ?? config.nameservers[0] ?? '127.0.0.1'
+  const ask: Ask = (query) => host.ask?.(server, { ...query, name: absolute(query.name) })
+  if (ADDRESS.test(wanted.name)) return backwards(ask, wanted.name)
+  const [full, answer] = firstFound(ask, namesFor(wanted.name, config), wanted.type ?? 'A')
+  if (!answer) return silence(server)
+  const head = `Server:\t\t${server}\nAddress:\t${server}#53\n\n`
+  if (answer.rcode !== 'NOERROR')
+    return { out: `${head}** server can't find ${bare(full)}: ${answer.rcode}\n\n`, code: 1 }
+  return { out: `${head}${found(ask, wanted, full, answer)}\n` }
+}

@@ -1,0 +1,110 @@
+/**
+ * How etcd's client reaches a server: with the authority it trusts and the certificate it shows. Whatever goes wrong before there is an
+ * answer ends in the same words after five seconds, and only a line of the log says what it was.
+ *
+ * Upstream: client/v3 (retry_interceptor.go)
+ */
+import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
+import { DIALLED } from '../http-clients.ts'
+import { isFetchFailure, type ProgramHost } from '../program.ts'
+import { type Line, settingOf } from './line.ts'
+
+export type Body = Readonly<Record<string, unknown>>
+
+export interface Failure {
+  readonly failure: string
+  /** What the log says on the way there. */
+  readonly log?: string
+  /** How long it took. */
+  readonly after?: Millis
+  readonly exit?: number
+}
+
+export const isFailure = (value: unknown): value is Failure =>
+  typeof value === 'object' && value !== null && 'failure' in value
+
+const PATIENCE: Millis = seconds(5)
+
+export const endpointsOf = (line: Line, host: ProgramHost): readonly string[] =>
+  (settingOf(line, host, 'endpoints') ?? '127.0.0.1:2379').split(',')
+
+interface Keys {
+  readonly authority?: string
+  readonly certificate?: string
+}
+
+function keysOf(line: Line, host: ProgramHost): Keys | Failure {
+  const paths = ['cacert', 'cert', 'key'].map((name) => settingOf(line, host, name) ?? '')
+  const [, cert, key] = paths
+  if (!cert !== !key)
+    return { failure: `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`, exit: 128 }
+  const texts = paths.map((path) => (path ? host.files().read(path) : undefined))
+  const lost = paths.find((_path, at) => texts[at] !== undefined && typeof texts[at] !== 'string')
+  if (lost) return { failure: `open ${lost}: no such file or directory`, exit: 128 }
+  const [authority, certificate] = texts as readonly (string | undefined)[]
+  return { ...(authority && { authority }), ...(certificate && { certificate }) }
+}
+
+const quoted = (text: string): string => JSON.stringify(text)
+
+/** One line of the client's log. */
+function logged(host: ProgramHost, endpoint: string, method: string, why: string): string {
+  const at = microTimestamp(host.now())
+  const [logger, target] = ['etcd-client', `etcd-endpoints://0xc0002f0000/${endpoint}`]
+  const error = `rpc error: code = DeadlineExceeded desc = ${why}`
+  return `{"level":"warn","ts":"${at}","logger":"${logger}","caller":"v3@v3.6.8/retry_interceptor.go:65","msg":"retrying of unary invoker failed","target":"${target}","method":"${method}","attempt":0,"error":${quoted(error)}}\n`
+}
+
+const notConnected = (error: string): string => `latest balancer error: connection error: desc = ${quoted(error)}`
+
+export interface Call {
+  readonly path: string
+  /** As the log names it: `Cluster/MemberList`. */
+  readonly method: string
+  readonly body?: Body
+}
+
+const LOCAL = '127.0.0.1:40000'
+const RESET = 'read: connection reset by peer'
+
+/** An address alone is spoken to as the keys allow. */
+const isPlain = (endpoint: string, { authority, certificate }: Keys): boolean =>
+  endpoint.startsWith('http://') || (!endpoint.startsWith('https://') && !authority && !certificate)
+
+export function ask(line: Line, host: ProgramHost, endpoint: string, call: Call): Body | Failure {
+  const keys = keysOf(line, host)
+  if (isFailure(keys)) return keys
+  const place = endpoint.replace(/^https?:\/\//, '')
+  const [address = '', port = '2379'] = place.split(':')
+  const { certificate } = keys
+  const answer = host.fetch(address, Number(port), {
+    method: 'POST',
+    path: call.path,
+    headers: [],
+    body: JSON.stringify(call.body ?? {}),
+    remote: LOCAL,
+    local: place,
+    isSecure: true,
+    ...(certificate && { certificate }),
+  })
+  const late = (why: string): Failure => ({
+    failure: 'context deadline exceeded',
+    log: logged(host, place, `/etcdserverpb.${call.method}`, why),
+    after: PATIENCE,
+  })
+  if (isFetchFailure(answer))
+    return late(notConnected(`transport: Error while dialing: dial tcp ${place}: ${DIALLED[answer.error]}`))
+  if (isPlain(endpoint, keys))
+    return late(notConnected(`error reading server preface: read tcp ${LOCAL}->${place}: ${RESET}`))
+  if (answer.certificate !== keys.authority)
+    return late(
+      notConnected(
+        'transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority',
+      ),
+    )
+  if (answer.code === 0) return late(notConnected(answer.body))
+  const body = JSON.parse(answer.body) as Body
+  if (answer.code === 200) return body
+  const error = String(body.error)
+  return error === 'context deadline exceeded' ? late(error) : { failure: error }
+}

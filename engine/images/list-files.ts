@@ -1,0 +1,196 @@
+/**
+ * `ls`: errors first, then files, then directories. busybox has columns of its own, the larger `ls` makes them as wide as they must be.
+ *
+ * Left out: colours, sorting other than by name, columns (one name a line, as when it writes to a pipe).
+ */
+import { absolutePath, type CommandHost, type Finished } from '../shell/command.ts'
+import { MONTHS } from '../std/months.ts'
+import { EPOCH, unixTimestamp } from '../std/time.ts'
+import { nameIn } from './accounts.ts'
+import { type FileNode, isProblem } from './file-tree.ts'
+import type { ProgramHost } from './program.ts'
+import { BUSYBOX_PATH } from './registry/image-files.ts'
+
+interface Wanted {
+  readonly long: boolean
+  readonly all: boolean
+  readonly itself: boolean
+  readonly follow: boolean
+  readonly recursive: boolean
+  readonly numeric: boolean
+}
+
+function wantedOf(argv: readonly string[]): Wanted | string {
+  const letters = argv
+    .filter((arg) => /^-[^-]/.test(arg))
+    .join('')
+    .replaceAll('-', '')
+  const unknown = [...letters].find((letter) => !'laAdLRn1hF'.includes(letter))
+  if (unknown) return unknown
+  const has = (letter: string) => letters.includes(letter)
+  return {
+    long: has('l') || has('n'),
+    all: has('a'),
+    itself: has('d'),
+    follow: has('L'),
+    recursive: has('R'),
+    numeric: has('n'),
+  }
+}
+
+const bits = (mode: number): string => (mode & 4 ? 'r' : '-') + (mode & 2 ? 'w' : '-') + (mode & 1 ? 'x' : '-')
+
+/** A set bit beyond the usual nine takes the place of an x. */
+const special = (text: string, set: boolean, letter: string): string =>
+  set ? text.slice(0, 2) + (text[2] === 'x' ? letter : letter.toUpperCase()) : text
+
+export function modeText({ kind, mode }: FileNode): string {
+  const type = kind === 'directory' ? 'd' : kind === 'link' ? 'l' : '-'
+  const owner = special(bits(mode >> 6), (mode & 0o4000) !== 0, 's')
+  const group = special(bits(mode >> 3), (mode & 0o2000) !== 0, 's')
+  return type + owner + group + special(bits(mode), (mode & 0o1000) !== 0, 't')
+}
+
+function dateText(modified: number): string {
+  const [date = '', time = ''] = unixTimestamp(EPOCH + modified).split('T')
+  const [, month, day] = date.split('-')
+  return `${MONTHS[Number(month) - 1]} ${String(Number(day)).padStart(2)} ${time.slice(0, 5)}`
+}
+
+/** What tmpfs says of a directory: forty bytes and twenty for each entry. */
+const directorySize = (entries: number): number => 40 + 20 * entries
+
+interface Listing {
+  readonly host: ProgramHost
+  readonly wanted: Wanted
+}
+
+const statOf = ({ host, wanted }: Listing, path: string): FileNode | undefined =>
+  wanted.follow ? host.files().stat(path) : host.files().lstat(path)
+
+const entriesOf = ({ host }: Listing, path: string): readonly string[] => {
+  const names = host.files().list(path)
+  return isProblem(names) ? [] : names
+}
+
+function linksOf(listing: Listing, path: string): number {
+  const inside = entriesOf(listing, path).filter(
+    (name) => listing.host.files().lstat(`${path}/${name}`)?.kind === 'directory',
+  )
+  return 2 + inside.length
+}
+
+type Cells = readonly string[]
+
+function longLine(listing: Listing, path: string, name: string, node: FileNode): Cells {
+  const { numeric } = listing.wanted
+  const isDirectory = node.kind === 'directory'
+  const named = (file: string, id: number): string =>
+    (numeric ? undefined : nameIn(listing.host.files(), file, id)) ?? String(id)
+  const [user, group] = [named('/etc/passwd', node.uid), named('/etc/group', node.gid)]
+  const size = isDirectory ? directorySize(entriesOf(listing, path).length) : (node.size ?? node.text.length)
+  const links = isDirectory ? linksOf(listing, path) : 1
+  const shown = `${name}${node.kind === 'link' ? ` -> ${node.text}` : ''}`
+  return [modeText(node), String(links), user, group, String(size), dateText(node.modified), shown]
+}
+
+const cellsOf = (listing: Listing, path: string, name: string, node: FileNode): Cells =>
+  listing.wanted.long ? longLine(listing, path, name, node) : [name]
+
+const BUSYBOX_WIDTHS = [0, 4, 8, 8, 9]
+
+/** Numbers stand at the right of their columns. */
+const NUMBERS: readonly number[] = [1, 4]
+
+const hasBusybox = (host: ProgramHost): boolean => host.files().lstat(BUSYBOX_PATH) !== undefined
+
+/** Lines that stand together, in columns. */
+function laidOut({ host }: Listing, rows: readonly Cells[]): string[] {
+  const isBusybox = hasBusybox(host)
+  const widthOf = (at: number) =>
+    isBusybox ? (BUSYBOX_WIDTHS[at] ?? 0) : Math.max(...rows.map((cells) => cells[at]!.length))
+  const widths = (rows[0] ?? []).map((_cell, at) => (at < BUSYBOX_WIDTHS.length ? widthOf(at) : 0))
+  return rows.map((cells) =>
+    cells
+      .map((cell, at) =>
+        cells.length === 1 ? cell : NUMBERS.includes(at) ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!),
+      )
+      .join(' '),
+  )
+}
+
+/** Blocks of files in kibibytes; directories and links of a tmpfs take none. */
+function totalOf(listing: Listing, path: string, names: readonly string[]): number {
+  const sizes = names.map((name) => statOf(listing, `${path}/${name}`)).filter((node) => node?.kind === 'file')
+  return sizes.reduce((sum, node) => sum + Math.ceil((node!.size ?? node!.text.length) / 4096) * 4, 0)
+}
+
+function directoryLines(listing: Listing, path: string): string[] {
+  const { wanted } = listing
+  const inside = entriesOf(listing, path).filter((name) => wanted.all || !name.startsWith('.'))
+  const lines = wanted.long ? [`total ${totalOf(listing, path, inside)}`] : []
+  const rows: Cells[] = []
+  if (wanted.all)
+    for (const name of ['.', '..']) {
+      const real = absolutePath(path, name)
+      rows.push(cellsOf(listing, real === '/' ? '' : real, name, listing.host.files().stat(real) ?? NO_DIRECTORY))
+    }
+  for (const name of inside) {
+    const node = statOf(listing, `${path}/${name}`)
+    if (node) rows.push(cellsOf(listing, `${path}/${name}`, name, node))
+  }
+  return [...lines, ...laidOut(listing, rows)]
+}
+
+const NO_DIRECTORY: FileNode = { kind: 'directory', mode: 0o755, uid: 0, gid: 0, text: '', modified: 0 }
+
+/** A directory and, if wanted, all below it, each under its name. */
+function treeLines(listing: Listing, path: string, shown: string, titled: boolean): string[] {
+  const lines = [...(titled ? [`${shown}:`] : []), ...directoryLines(listing, path)]
+  if (!listing.wanted.recursive) return lines
+  for (const name of entriesOf(listing, path)) {
+    if (!listing.wanted.all && name.startsWith('.')) continue
+    if (listing.host.files().lstat(`${path}/${name}`)?.kind !== 'directory') continue
+    lines.push('', ...treeLines(listing, `${path}/${name}`, `${shown === '/' ? '' : shown}/${name}`, true))
+  }
+  return lines
+}
+
+export function listFiles(host: ProgramHost, command: CommandHost): Finished {
+  const wanted = wantedOf(command.argv.slice(1))
+  if (typeof wanted === 'string') return { err: `ls: unrecognized option: ${wanted}\n`, code: 1 }
+  const listing: Listing = { host, wanted }
+  const asked = command.argv.slice(1).filter((arg) => !/^-[^-]/.test(arg))
+  const operands = asked.length > 0 ? asked : ['.']
+  const paths = operands.map((shown) => {
+    const path = absolutePath(command.directory, shown)
+    return { shown, path: path === '/' ? '' : path }
+  })
+  const found = paths.map((operand) => ({
+    ...operand,
+    node: operand.path === '' ? NO_DIRECTORY : statOf(listing, operand.path),
+  }))
+  const missing = found.filter(({ node }) => !node)
+  const opened = ({ path, node }: (typeof found)[number]) =>
+    !wanted.itself && host.files().stat(path || '/') && isDirectory(host, path, node)
+  const files = found.filter((operand) => operand.node && !opened(operand))
+  const directories = found.filter((operand) => operand.node && opened(operand))
+  const isBusybox = hasBusybox(host)
+  const rows = files.map(({ path, shown, node }) => cellsOf(listing, path, shown, node!))
+  const lines = laidOut(listing, rows)
+  for (const { path, shown } of directories) {
+    if (lines.length > 0) lines.push('')
+    lines.push(...treeLines(listing, path, shown, operands.length > 1 || wanted.recursive))
+  }
+  return {
+    out: lines.map((text) => `${text}\n`).join(''),
+    err: missing
+      .map(({ shown }) => `ls: ${isBusybox ? shown : `cannot access '${shown}'`}: No such file or directory\n`)
+      .join(''),
+    errorsFirst: true,
+    code: missing.length === 0 ? 0 : isBusybox ? 1 : 2,
+  }
+}
+
+const isDirectory = (host: ProgramHost, path: string, node: FileNode | undefined): boolean =>
+  node?.kind === 'directory' || (node?.kind === 'link' && host.files().stat(path)?.kind === 'directory')

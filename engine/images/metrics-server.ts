@@ -1,0 +1,65 @@
+/**
+ * The metrics server: asks every kubelet four times a minute what its containers use. What it answers is worked out by the room `metrics` when
+ * somebody asks; here it comes up, and complains where kubelets show certificates that nobody signed, as kubeadm's do.
+ *
+ * Upstream: sigs.k8s.io/metrics-server (texts of v0.8)
+ */
+import type { Node } from '../api/types.generated.ts'
+import { PERIOD, periodOf } from '../node/served-request.ts'
+import { klogLine } from '../std/klog.ts'
+import { EPOCH, type Millis } from '../std/time.ts'
+import type { Program, ProgramHost, ProgramOutput } from './program.ts'
+import { plain } from './web-server.ts'
+
+export interface MetricsServerState {
+  /** When it first asks the kubelets. */
+  readonly firstAt: Millis
+  readonly trusts: boolean
+  /** It has answers: that stays so, and who asks again need not look at the clock. */
+  readonly isReady?: true
+}
+
+const PORT = 10250
+const TRUST = '--kubelet-insecure-tls'
+
+const logLine = (level: 'E' | 'I', now: Millis, where: string, text: string): string =>
+  klogLine(level, EPOCH + now, where, text)
+
+const addressOf = ({ status }: Node): string =>
+  status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? ''
+
+function complaint(host: ProgramHost): string {
+  const nodes = host.kernel().turn.at.view.list<Node>('nodes')
+  const lines = nodes.map((node) => {
+    const address = addressOf(node)
+    const why = `tls: failed to verify certificate: x509: cannot validate certificate for ${address} because it doesn't contain any IP SANs`
+    const problem = JSON.stringify(`Get "https://${address}:${PORT}/metrics/resource": ${why}`)
+    const text = `"Failed to scrape node" err=${problem} node="${node.metadata.name}"`
+    return logLine('E', host.now(), 'scraper.go:149', text)
+  })
+  return lines.join('')
+}
+
+function begin(host: ProgramHost): readonly [MetricsServerState, ProgramOutput] {
+  const now = host.now()
+  const state = { firstAt: periodOf(now) + PERIOD, trusts: host.argv.includes(TRUST) }
+  const stderr =
+    logLine('I', now, 'serving.go:380', 'Generated self-signed cert (/tmp/apiserver.crt, /tmp/apiserver.key)') +
+    logLine('I', now, 'secure_serving.go:211', `Serving securely on [::]:${PORT}`)
+  return [state, { listens: [PORT], stderr, ...(!state.trusts && { wakeAt: state.firstAt }) }]
+}
+
+const NOT_READY = '[+]ping ok\n[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n'
+
+export const metricsServer: Program<MetricsServerState> = {
+  ignoresEnvironment: true,
+  run: (state, input, host) => {
+    if (!state) return begin(host)
+    if (input.type === 'signal') return [state, { exit: 0 }]
+    if (input.type === 'woke') return [state, { stderr: complaint(host), wakeAt: host.now() + PERIOD }]
+    if (input.type !== 'http') return [state, {}]
+    if (input.request.path !== '/readyz' || state.isReady) return [state, { response: plain('ok') }]
+    if (!state.trusts || host.now() < state.firstAt) return [state, { response: plain(NOT_READY, 500) }]
+    return [{ ...state, isReady: true }, { response: plain('ok') }]
+  },
+}

@@ -1,0 +1,45 @@
+/**
+ * perl, for the one thing that it is asked in every introduction to Jobs: π to so many digits.
+ *
+ * Left out: the language.
+ */
+import { seconds } from '../std/time.ts'
+import type { Program } from './program.ts'
+
+/** More digits than asked for, so that the last one is right. */
+const SPARE_DIGITS = 10
+
+/** arctan(1/x), times `unit`. */
+function arctangent(x: bigint, unit: bigint): bigint {
+  let power = unit / x
+  let sum = power
+  for (let n = 3n, sign = -1n; power !== 0n; n += 2n, sign = -sign) {
+    power /= x * x
+    sum += (sign * power) / n
+  }
+  return sum
+}
+
+/** By John Machin's formula, with so many digits in all. */
+export function piText(digits: number): string {
+  const unit = 10n ** BigInt(digits - 1 + SPARE_DIGITS)
+  const pi = 4n * (4n * arctangent(5n, unit) - arctangent(239n, unit))
+  const rounded = String((pi + 5n * 10n ** BigInt(SPARE_DIGITS - 1)) / 10n ** BigInt(SPARE_DIGITS))
+  return digits === 1 ? rounded : `${rounded[0]}.${rounded.slice(1)}`
+}
+
+const MOST_DIGITS = 10_000
+
+const digitsOf = (argv: readonly string[]): number => Number(/\bprint bpi\((\d+)\)/.exec(argv.join(' '))?.[1] ?? 0)
+
+export const perl: Program<null> = {
+  ignoresEnvironment: true,
+  run: (_state, input, host) => {
+    const digits = digitsOf(host.argv)
+    if (input.type === 'signal') return [null, { exit: 143 }]
+    if (digits < 1 || digits > MOST_DIGITS)
+      return [null, { stderr: `perl: kubefold only knows \`print bpi(N)\`, with N up to ${MOST_DIGITS}\n`, exit: 1 }]
+    if (input.type === 'start') return [null, { wakeAt: host.now() + seconds(digits / 500) }]
+    return [null, input.type === 'woke' ? { stdout: `${piText(digits)}\n`, exit: 0 } : {}]
+  },
+}

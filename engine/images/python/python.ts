@@ -1,0 +1,72 @@
+/**
+ * `python3`: small programs that manifests bring along, as text or as a file, and `-m http.server`.
+ *
+ * Upstream: Python 3.13
+ * Left out: its prompt, other modules than the few that such programs ask their surroundings with.
+ */
+import { isProblem } from '../file-tree.ts'
+import { type Program, type ProgramHost, type ProgramOutput, unhandled } from '../program.ts'
+import { type Block, type NotUnderstood, readProgram } from './parse.ts'
+import { runProgram } from './run.ts'
+
+const VERSION = 'Python 3.13.7\n'
+
+interface Given {
+  readonly text: string
+  readonly argv: readonly string[]
+}
+
+/** `-c TEXT` or a file, and what stands behind. */
+function givenTo({ argv, files, hasInput, workingDirectory }: ProgramHost): Given | string {
+  const at = argv.findIndex((word, i) => i > 0 && (word === '-c' || !word.startsWith('-')))
+  if (at < 0 && !hasInput) return { text: '', argv: [''] }
+  if (at < 0) return 'python3: kubefold wants the program with `-c` or in a file\n'
+  if (argv[at] === '-c') return { text: argv[at + 1] ?? '', argv: ['-c', ...argv.slice(at + 2)] }
+  const name = argv[at]!
+  const path = name.startsWith('/') ? name : `${workingDirectory}/${name}`
+  const text = files().read(path)
+  if (isProblem(text)) return `python3: can't open file '${path}': [Errno 2] No such file or directory\n`
+  return { text, argv: argv.slice(at) }
+}
+
+function understood(text: string): Block | string {
+  try {
+    return readProgram(text)
+  } catch (thrown) {
+    const { line } = thrown as Partial<NotUnderstood>
+    if (line === undefined) throw thrown
+    return `python3: kubefold does not understand: ${line}\n`
+  }
+}
+
+/** Whether it would run, or end with a mistake that Python would find as well. */
+export function isUnderstood(host: ProgramHost): boolean {
+  const given = givenTo(host)
+  return typeof given === 'string' ? !host.argv.includes('-m') : typeof understood(given.text) !== 'string'
+}
+
+function goOn(host: ProgramHost, sleeps: number): ProgramOutput {
+  const given = givenTo(host)
+  if (typeof given === 'string') return { stderr: given, exit: 2 }
+  const program = understood(given.text)
+  if (typeof program === 'string') return { stderr: program, exit: 1 }
+  const { hostname } = host
+  const around = { environment: new Map(host.environment), hostname, argv: given.argv }
+  const [stdout, rest] = runProgram(program, around, sleeps)
+  const said = stdout && { stdout }
+  if ('sleep' in rest) return { ...said, wakeAt: host.now() + rest.sleep }
+  const isTrace = /^\w+Error: /.test(rest.error ?? '')
+  const stderr = rest.error && `${isTrace ? 'Traceback (most recent call last):\n' : ''}${rest.error}\n`
+  return { ...said, ...(stderr && { stderr }), exit: rest.exit }
+}
+
+/** Its state is how many times it has slept. */
+export const python: Program<number> = {
+  run: (sleeps = 0, input, host) => {
+    if (input.type === 'signal') return [sleeps, unhandled(input.signal, host)]
+    if (input.type !== 'start' && input.type !== 'woke') return [sleeps, {}]
+    if (/^(?:--version|-V)$/.test(host.argv[1] ?? '')) return [0, { stdout: VERSION, exit: 0 }]
+    const now = input.type === 'woke' ? sleeps + 1 : 0
+    return [now, goOn(host, now)]
+  },
+}

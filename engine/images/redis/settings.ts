@@ -1,0 +1,61 @@
+/**
+ * How redis is configured: by a file, by words behind its name, and while it runs.
+ *
+ * Upstream: src/config.c of redis 7.4
+ * Left out: most settings, and what those that are there bring about; values are not checked.
+ */
+import { matchesPattern } from '../../shell/pattern.ts'
+
+export type Settings = Readonly<Record<string, string>>
+
+export const USUAL: Settings = {
+  appendonly: 'no',
+  bind: '* -::*',
+  databases: '16',
+  dir: '/data',
+  maxclients: '10000',
+  maxmemory: '0',
+  'maxmemory-policy': 'noeviction',
+  port: '6379',
+  'protected-mode': 'no',
+  requirepass: '',
+  save: '3600 1 300 100 60 10000',
+  timeout: '0',
+}
+
+const UNITS: Readonly<Record<string, number>> = {
+  k: 1000,
+  kb: 1024,
+  m: 1000 ** 2,
+  mb: 1024 ** 2,
+  g: 1000 ** 3,
+  gb: 1024 ** 3,
+}
+
+/** `2mb` is told as bytes. */
+function told(name: string, value: string): string {
+  const [, digits = '', unit = ''] = /^(\d+)([a-z]+)$/i.exec(value) ?? []
+  const size = UNITS[unit.toLowerCase()]
+  return name === 'maxmemory' && size ? String(Number(digits) * size) : value
+}
+
+/** Undefined when there is no such setting. */
+export const changedSetting = (settings: Settings, name: string, value: string): Settings | undefined =>
+  name.toLowerCase() in USUAL ? { ...settings, [name.toLowerCase()]: told(name, value) } : undefined
+
+/** `maxmemory*`: names and values in turn. */
+export const settingsLike = (settings: Settings, pattern: string): readonly string[] =>
+  Object.entries(settings)
+    .filter(([name]) => matchesPattern(name, pattern.toLowerCase()))
+    .flat()
+
+/** What a file says, line by line. Settings that mean nothing here are passed over. */
+export const settingsIn = (text: string, before: Settings = USUAL): Settings =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'))
+    .reduce((settings, line) => {
+      const [name = '', ...value] = line.split(/\s+/)
+      return changedSetting(settings, name, value.join(' ').replace(/^"(.*)"$/, '$1')) ?? settings
+    }, before)

@@ -1,0 +1,85 @@
+/**
+ * The tools with which a replica of MySQL gets its first data: `xtrabackup` reads it where it lies, `ncat` brings it to another Pod, `xbstream`
+ * unpacks it there.
+ *
+ * Upstream: the image gcr.io/google-samples/xtrabackup, of the tutorial about replicated stateful applications
+ * Left out: all but what that tutorial does.
+ */
+import { END_OF_INPUT } from '../../std/control-keys.ts'
+import { isProblem } from '../file-tree.ts'
+import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
+import { plain } from '../web-server.ts'
+import type { Following } from './replication.ts'
+
+const DATA = '/var/lib/mysql'
+const FILE = 'kubefold.json'
+const LOG = ['mysql-0-bin.000003', '154'] as const
+
+/** What has been read where the server keeps it. */
+const backupOf = (host: ProgramHost): string | undefined => {
+  const text = host.files().read(`${DATA}/${FILE}`)
+  return isProblem(text) ? undefined : text
+}
+
+const portIn = ({ argv }: ProgramHost): number => Number(argv.find((word) => /^\d+$/.test(word)))
+
+function fetched(host: ProgramHost): ProgramOutput {
+  const server = host.argv.slice(1).find((word) => !word.startsWith('-')) ?? ''
+  const port = portIn(host)
+  const request = {
+    method: 'GET',
+    path: '/',
+    headers: [],
+    body: '',
+    remote: '127.0.0.1:50000',
+    local: `${server}:${port}`,
+  }
+  const answer = host.fetch(server, port, request)
+  if (!isFetchFailure(answer)) return { stdout: answer.body, exit: 0 }
+  const why =
+    answer.error === 'no-such-host'
+      ? `Could not resolve hostname "${server}": Name or service not known. QUITTING.`
+      : 'Connection refused.'
+  return { stderr: `Ncat: ${why}\n`, exit: answer.error === 'no-such-host' ? 2 : 1 }
+}
+
+/** `ncat --listen PORT -c COMMAND` gives everybody who comes a backup; `ncat --recv-only HOST PORT` fetches one. */
+export const ncat: Program<null> = {
+  run: (_state, input, host) => {
+    if (input.type === 'signal') return [null, { exit: 130 }]
+    if (input.type === 'http') return [null, { response: plain(backupOf(host) ?? '', backupOf(host) ? 200 : 500) }]
+    if (input.type !== 'start') return [null, {}]
+    return [null, host.argv.includes('--listen') ? { listens: [portIn(host)] } : fetched(host)]
+  },
+}
+
+/** Data of a replica says whom that one follows; that of the first server, where its log is. */
+function unpack(text: string, host: ProgramHost): ProgramOutput {
+  const directory = host.argv[host.argv.indexOf('-C') + 1] ?? host.workingDirectory
+  if (text.trim() === '') return { stderr: 'xbstream: nothing to extract\n', exit: 1 }
+  const { source, isFollowing: _, ...rest } = JSON.parse(text) as Following
+  const files = host.files()
+  files.makeDirectory(`${directory}/mysql`)
+  files.write(`${directory}/${FILE}`, JSON.stringify(rest))
+  if (source === undefined) files.write(`${directory}/xtrabackup_binlog_info`, `${LOG.join('\t')}\n`)
+  else
+    files.write(
+      `${directory}/xtrabackup_slave_info`,
+      `CHANGE MASTER TO MASTER_LOG_FILE='${LOG[0]}', MASTER_LOG_POS=${LOG[1]};\n`,
+    )
+  return { exit: 0 }
+}
+
+export const xbstream: Program<string> = {
+  reads: true,
+  run: (before = '', input, host) => {
+    if (input.type === 'signal') return ['', { exit: 130 }]
+    if (input.type !== 'stdin') return [before, {}]
+    const text = before + input.text
+    return text.includes(END_OF_INPUT) ? ['', unpack(text.replace(END_OF_INPUT, ''), host)] : [text, {}]
+  },
+}
+
+export const xtrabackup: Program<null> = {
+  run: (_state, input) => [null, input.type === 'signal' ? { exit: 130 } : { stderr: 'completed OK!\n', exit: 0 }],
+}

@@ -1,0 +1,50 @@
+/** Uses of a modelled image that its model cannot follow, as far as the container's spec shows. */
+import type { Container } from '../../api/types.generated.ts'
+import { baseName } from '../file-tree.ts'
+import { type ImageContent, startedWith } from '../registry/image-content.ts'
+
+const commandLineOf = ({ command, args }: Container, image: ImageContent): readonly string[] =>
+  command ? [...command, ...(args ?? [])] : startedWith(image, args ?? image.command ?? [])
+
+const CONFIGURATION_PATHS: Readonly<Record<string, RegExp>> = {
+  httpd: /^\/usr\/local\/apache2\/conf/,
+  nginx: /^\/(?:etc\/nginx\/templates|docker-entrypoint\.d)/,
+}
+
+/** `--port=3307`, `-p 5433`, `-c port=5433`. */
+const PORT_OPTION = /^(?:(?:--)?port(?:=|$)|-[pP]\d*$)/
+
+/** The Python model only follows `-c`, `http.server` and small mounted scripts. */
+function isPythonApp(args: readonly string[], { volumeMounts = [], workingDir }: Container): boolean {
+  if (args.length === 0 || args.includes('-c') || args.includes('http.server')) return false
+  const isMounted = volumeMounts.some(({ mountPath }) =>
+    [...args, workingDir ?? ''].some((arg) => arg.startsWith(mountPath)),
+  )
+  return args.includes('-m') || !isMounted
+}
+
+/** An interpreter or package manager of the image that the command line runs with arguments, directly or in a script. */
+function codeRunnerIn(argv: readonly string[], { executables = [] }: ImageContent): string | undefined {
+  const words = argv
+    .join(' ')
+    .trim()
+    .split(/[\s;&|(]+/)
+    .slice(0, -1)
+    .map(baseName)
+  const runners = executables.filter(({ program }) => program === 'interpreter' || program === 'stand-in')
+  return runners.map(({ path }) => baseName(path)).find((name) => words.includes(name))
+}
+
+/** Why the container runs as a stand-in, as a clause; undefined if the model can run it. */
+export function modelLimitOf(container: Container, image: ImageContent): string | undefined {
+  const [first = '', ...args] = commandLineOf(container, image)
+  const name = baseName(first)
+  const [program = ''] = image.executables?.find(({ path }) => baseName(path) === name)?.program.split(' ') ?? []
+  const runner = program === 'python' && isPythonApp(args, container) ? name : codeRunnerIn([name, ...args], image)
+  if (runner) return `the code that ${runner} runs is not modelled`
+  const configuration = container.volumeMounts?.find(({ mountPath }) => CONFIGURATION_PATHS[program]?.test(mountPath))
+  if (configuration) return `its configuration in ${configuration.mountPath} is not modelled`
+  const hasOwnPort = args.some((arg) => PORT_OPTION.test(arg)) || container.env?.some((one) => one.name === 'PGPORT')
+  const isDatabase = program === 'postgres' || program === 'mysql'
+  return isDatabase && hasOwnPort ? 'a database on another port is not modelled' : undefined
+}

@@ -1,0 +1,214 @@
+/**
+ * The small web servers of other people's tutorials, which all tell who answered: whoever follows such a text reads here what it prints there.
+ *
+ * Upstream: gcr.io/google-samples/{kubernetes-bootcamp,hello-app}, kicbase/echo-server, traefik/whoami,
+ * registry.k8s.io/echoserver, nginxdemos/hello
+ * Left out: their pages for browsers, WebSockets, options but the port.
+ */
+
+import { linkLocal, macOf } from '../node/network/hardware.ts'
+import { microTimestamp } from '../std/time.ts'
+import { accessLine, logTime } from './access-log.ts'
+import { addressOf } from './dig.ts'
+import { errorPage } from './nginx/sites.ts'
+import {
+  environmentOf,
+  type HttpRequest,
+  isFetchFailure,
+  type Program,
+  type ProgramHost,
+  unhandled,
+} from './program.ts'
+import { headerOf, pathOf, plain, serving } from './web-server.ts'
+
+/** Google's hello-app: who answers, in three lines. */
+export const helloApp = (version: string): Program<string> =>
+  serving({
+    ports: [8080],
+    banner: 'Server listening on port 8080\n',
+    answer: (_request, host) => plain(`Hello, world!\nVersion: ${version}\nHostname: ${host.hostname}\n`),
+    log: ({ path }) => `Serving request: ${path}\n`,
+    ends: { SIGTERM: 2, SIGINT: 2 },
+  })
+
+/** The backend of "Connect a Frontend to a Backend Using Services". */
+export const helloBackend = serving({ ports: [80], answer: () => plain('{"message":"Hello"}\n') })
+
+const BACKEND = 'hello'
+
+const notFound = `nginx: [emerg] host not found in upstream "${BACKEND}" in /etc/nginx/conf.d/frontend.conf:2\n`
+
+/** Its frontend is nginx, which passes everything on to the Service of that name, and does not start without it. */
+export const helloFrontend = serving({
+  ports: () => [80],
+  needsEnvironment: true,
+  instead: (host) => (addressOf(host, BACKEND) ? undefined : { stderr: notFound, exit: 1 }),
+  answer: (request, host) => {
+    const answer = host.fetch(BACKEND, 80, request)
+    return isFetchFailure(answer) ? errorPage(502) : answer
+  },
+  log: accessLine,
+})
+
+// ---- Learn Kubernetes Basics ----
+
+interface Bootcamp {
+  readonly since: number
+  readonly requests: number
+}
+
+/** `2026-01-05T09:00:20.123Z` */
+const milliTime = (now: number): string => `${microTimestamp(now).slice(0, -4)}Z`
+
+/** It counts, and like every Node program that is the first of its container it does not end when it is asked to. */
+export const bootcamp = (version: number): Program<Bootcamp> => ({
+  run: (known, input, host) => {
+    const now = host.now()
+    const state = known ?? { since: now, requests: 0 }
+    if (input.type === 'start') {
+      const stdout = `Kubernetes Bootcamp App Started At: ${milliTime(now)} | Running On:  ${host.hostname} \n\n`
+      return [state, { stdout, listens: [8080] }]
+    }
+    if (input.type === 'signal') return [state, unhandled(input.signal, host)]
+    if (input.type !== 'http') return [state, {}]
+    const requests = state.requests + 1
+    const uptime = (now - state.since) / 1000
+    return [
+      { ...state, requests },
+      {
+        response: plain(`Hello Kubernetes bootcamp! | Running on: ${host.hostname} | v=${version}\n`),
+        stdout: `Running On: ${host.hostname} | Total Requests: ${requests} | App Uptime: ${uptime} seconds | Log Time: ${milliTime(now)}\n`,
+      },
+    ]
+  },
+})
+
+// ---- echoes ----
+
+type Headers = HttpRequest['headers']
+
+const byName = (headers: Headers): Headers => [...headers].sort(([one], [other]) => (one < other ? -1 : 1))
+
+const isHost = ([name]: Headers[number]): boolean => name.toLowerCase() === 'host'
+
+const portFrom = (host: ProgramHost, name: string, usual: number): readonly number[] => [
+  Number(environmentOf(host, name) || usual),
+]
+
+export const echoServer = serving({
+  needsEnvironment: true,
+  ports: (host) => portFrom(host, 'PORT', 8080),
+  banner: (host) => `Echo server listening on port ${portFrom(host, 'PORT', 8080)[0]}.\n`,
+  answer: ({ method, path, headers, body }, host) => {
+    const lines = byName(headers.filter((header) => !isHost(header))).map(([name, value]) => `${name}: ${value}\n`)
+    const asked = `HTTP/1.1 ${method} ${path}\n\nHost: ${headers.find(isHost)?.[1] ?? ''}\n${lines.join('')}`
+    return plain(`Request served by ${host.hostname}\n\n${asked}${body && `\n${body}`}`)
+  },
+  log: ({ remote, method, path }) => `${remote} | ${method} ${path}\n`,
+})
+
+function ownAddresses(host: ProgramHost, { local }: HttpRequest): readonly string[] {
+  const own = linkLocal(macOf('pod', host.kernel().pod.pod.metadata.uid))
+  return ['127.0.0.1', '::1', local.slice(0, local.lastIndexOf(':')), own]
+}
+
+/** The request as it came in: the host and who asks come first. */
+function wireText({ method, path, headers, body }: HttpRequest): string {
+  const first = ['host', 'user-agent'].flatMap((name) => headers.filter(([other]) => other.toLowerCase() === name))
+  const rest = byName(headers.filter((header) => !first.includes(header)))
+  const lines = [...first, ...rest].map(([name, value]) => `${name}: ${value}\r\n`).join('')
+  return `${method} ${path} HTTP/1.1\r\n${lines}\r\n${body}`
+}
+
+export const whoami = serving({
+  needsEnvironment: true,
+  ports: (host) => portFrom(host, 'WHOAMI_PORT_NUMBER', 80),
+  banner: (host) => `Starting up on port ${portFrom(host, 'WHOAMI_PORT_NUMBER', 80)[0]}\n`,
+  answer: (request, host) => {
+    const addresses = ownAddresses(host, request).map((address) => `IP: ${address}\n`)
+    return plain(`Hostname: ${host.hostname}\n${addresses.join('')}RemoteAddr: ${request.remote}\n${wireText(request)}`)
+  },
+})
+
+const NO_BODY = '-no body in request-'
+
+const lowered = (headers: Headers, indent: string): string =>
+  byName(headers.map(([name, value]) => [name.toLowerCase(), value]))
+    .map(([name, value]) => `${indent}${name}=${value}\n`)
+    .join('')
+
+const clientOf = ({ remote }: HttpRequest): string => remote.slice(0, remote.lastIndexOf(':'))
+
+const queryText = ({ path }: HttpRequest): string => path.split('?')[1] ?? ''
+
+/** What the proxy in front of the echo takes for the address that was asked. */
+const uriOf = (request: HttpRequest): string =>
+  `http://${headerOf(request, 'host').replace(/:\d+$/, '')}:8080${request.path}`
+
+const oldEcho = (request: HttpRequest): string => `CLIENT VALUES:
+client_address=${clientOf(request)}
+command=${request.method}
+real path=${request.path}
+query=${queryText(request) || 'nil'}
+request_version=1.1
+request_uri=${uriOf(request)}
+
+SERVER VALUES:
+server_version=nginx: 1.10.0 - lua: 10001
+
+HEADERS RECEIVED:
+${lowered(request.headers, '')}BODY:
+${request.body || NO_BODY}`
+
+const newEcho = (request: HttpRequest, host: ProgramHost): string => `
+
+Hostname: ${host.hostname}
+
+Pod Information:
+	-no pod information available-
+
+Server values:
+	server_version=nginx: 1.13.3 - lua: 10008
+
+Request Information:
+	client_address=${clientOf(request)}
+	method=${request.method}
+	real path=${request.path}
+	query=${queryText(request)}
+	request_version=1.1
+	request_scheme=http
+	request_uri=${uriOf(request)}
+
+Request Headers:
+${lowered(request.headers, '\t')}
+Request Body:
+	${request.body || NO_BODY}
+
+`
+
+/** `registry.k8s.io/echoserver`, whose answers were laid out anew with 1.5. */
+export const oldEchoServer = serving({
+  ports: [8080],
+  answer: (request) => plain(oldEcho(request)),
+  log: accessLine,
+})
+export const newEchoServer = serving({
+  ports: [8080],
+  answer: (request, host) => plain(newEcho(request, host)),
+  log: accessLine,
+})
+
+const requestId = (host: ProgramHost, { remote }: HttpRequest): string =>
+  [0, 1, 2, 3]
+    .map((part) => Math.floor(host.draw('request', host.hostname, remote, host.now(), part) * 2 ** 32))
+    .map((drawn) => drawn.toString(16).padStart(8, '0'))
+    .join('')
+
+export const nginxHello = serving({
+  ports: [80],
+  answer: (request, host) =>
+    plain(
+      `Server address: ${request.local}\nServer name: ${host.hostname}\nDate: ${logTime(host.now())}\nURI: ${pathOf(request)}\nRequest ID: ${requestId(host, request)}\n`,
+    ),
+  log: accessLine,
+})

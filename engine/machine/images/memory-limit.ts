@@ -1,7 +1,0 @@
-/** What a container may take of memory: whoever takes more is killed. */
-import { amountOf } from '../kubelet/amount.ts'
-import type { ProgramHost } from './program.ts'
-
-/** In bytes; zero without a limit. */
-export const memoryLimitOf = (host: ProgramHost): number =>
-  amountOf(host.kernel().container.resources?.limits?.memory as string | undefined)

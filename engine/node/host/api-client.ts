@@ -1,0 +1,79 @@
+/**
+ * How programs of a machine speak to the API server: over the network, as whoever their kubeconfig says they are.
+ *
+ * Upstream: staging/src/k8s.io/client-go/{rest,tools/clientcmd}
+ * Left out: contexts other than the first, authorities (nothing is encrypted).
+ */
+import type { Draft } from '../../api/object.ts'
+import { DIALLED } from '../../images/http-clients.ts'
+import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure } from '../../images/program.ts'
+import { textOfBase64 } from '../../std/base64.ts'
+import { rememberedByText } from '../../std/remembered.ts'
+import { isMap, type Tree, treeAt } from '../../std/tree.ts'
+import { parseYaml } from '../../std/yaml.ts'
+
+export type Fetch = (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure
+
+export interface Connection {
+  /** `https://172.18.0.2:6443` */
+  readonly server: string
+  readonly token?: string
+  /** In PEM. */
+  readonly certificate?: string
+}
+
+export interface Answer {
+  /** 0 when nobody answered; the message then says why. */
+  readonly code: number
+  readonly body: Draft
+  readonly message: string
+}
+
+const firstOf = (tree: Tree | undefined, list: string, entry: string, field: string): string => {
+  const value = treeAt(tree, list, 0, entry, field)
+  return typeof value === 'string' ? value : ''
+}
+
+const parsedOnce = rememberedByText(parseYaml)
+
+/** Where a kubeconfig leads, and as whom; `read` gives the files that it names. */
+export function connectionIn(text: string, read: (path: string) => string): Connection {
+  const parsed = parsedOnce(text)
+  const config = parsed.ok && isMap(parsed.value) ? parsed.value : undefined
+  const user = (field: string) => firstOf(config, 'users', 'user', field)
+  const path = user('client-certificate')
+  const certificate = textOfBase64(user('client-certificate-data')) || (path && read(path))
+  const token = user('token')
+  return {
+    server: firstOf(config, 'clusters', 'cluster', 'server'),
+    ...(token && { token }),
+    ...(certificate && { certificate }),
+  }
+}
+
+const PATCH = 'application/strategic-merge-patch+json'
+
+export type Ask = readonly [method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE', path: string, body?: Draft]
+
+export function askApi(fetch: Fetch, { server, token, certificate }: Connection, [method, path, body]: Ask): Answer {
+  const place = server.replace(/^https:\/\//, '')
+  const [host = '', port = '443'] = place.split(':')
+  const type = method === 'PATCH' ? PATCH : 'application/json'
+  const answer = fetch(host, Number(port), {
+    method,
+    path,
+    headers: [
+      ['User-Agent', 'kubeadm/v1.36.3'],
+      ['Content-Type', type],
+      ...(token ? [['Authorization', `Bearer ${token}`] as const] : []),
+    ],
+    body: body ? JSON.stringify(body) : '',
+    remote: '127.0.0.1:40000',
+    local: place,
+    isSecure: true,
+    ...(certificate && { certificate }),
+  })
+  if (isFetchFailure(answer)) return { code: 0, body: {}, message: `dial tcp ${place}: ${DIALLED[answer.error]}` }
+  const object = answer.body.startsWith('{') ? (JSON.parse(answer.body) as Draft) : {}
+  return { code: answer.code, body: object, message: String(object.message ?? answer.body) }
+}

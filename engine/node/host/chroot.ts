@@ -1,0 +1,41 @@
+/**
+ * `chroot /host` in a node's debugger: whoever has all files of a machine below a directory, and its processes and network anyway, may as
+ * well be on it.
+ *
+ * Left out: any other directory.
+ */
+
+import { normalPath } from '../../images/file-tree.ts'
+import type { ProgramHost } from '../../images/program.ts'
+import type { Command } from '../../shell/command.ts'
+import { HOST } from '../slice.ts'
+import { onLogin } from './shell.ts'
+import { beginTalk, goOn, type Talk, type Talked } from './talk.ts'
+
+const isWholeMachine = (host: ProgramHost, path: string): boolean =>
+  host.files().mounts.some(({ at, source }) => at === path && source.trimEnd() === 'host')
+
+const SHELLS: ReadonlySet<string | undefined> = new Set([undefined, 'sh', 'bash', '/bin/sh', '/bin/bash'])
+
+function enter(host: ProgramHost, [, root = 'DIRECTORY', ...words]: readonly string[]): Talked {
+  if (!isWholeMachine(host, normalPath(root)))
+    return [null, { stderr: `chroot: kubefold models only a root that is a node's own, not ${root}\n`, exit: 1 }]
+  const { turn } = host.kernel()
+  const session = `chroot-${turn.at.now}`
+  const isShell = words.length < 2 && SHELLS.has(words[0])
+  const terminal = host.isAtTerminal && isShell
+  onLogin(turn, {
+    type: 'login/opened',
+    session,
+    ...(!isShell && { command: words.join(' ') }),
+    ...(terminal && { terminal }),
+  })
+  return beginTalk(turn, HOST, session, terminal)
+}
+
+export const chroot = (host: ProgramHost): Command<Talk | null> => ({
+  run: (talk, input, { argv }) => {
+    if (talk) return goOn(host.kernel().turn, talk, input)
+    return input.type === 'signal' ? [null, { exit: 130 }] : enter(host, argv)
+  },
+})

@@ -1,0 +1,275 @@
+/**
+ * The files of a machine as its administrator finds them: a Debian with what `kubeadm join` and Flannel have put there, if they have, and over
+ * it what was changed since. Only the changes are kept, until somebody takes away what was there from the start.
+ *
+ * Upstream: cmd/kubeadm/app/phases/kubelet, kubernetes/release (the packages), flannel-io/flannel
+ * Left out: keys and certificates, which say only what they are; /var/lib/containerd.
+ */
+
+import { directory, type FileNode, type Files, noFiles, textFile, withText } from '../../images/file-tree.ts'
+import { imageFiles } from '../../images/registry/image-files.ts'
+import { base64OfText, utf8Bytes } from '../../std/base64.ts'
+import { certificateText, pemText } from '../../std/certificate.ts'
+import { rememberedWhile } from '../../std/remembered.ts'
+import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
+import { LATEST } from '../releases.ts'
+import type { Machine, MachineIdentity } from '../slice.ts'
+import { kubeletConfiguration, RUNTIME_ENDPOINT } from './kubelet-configuration.ts'
+import { installedTexts } from './packages.ts'
+
+const certificate = (of: string): string => `-----BEGIN CERTIFICATE-----\n${of}\n-----END CERTIFICATE-----\n`
+
+export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml'
+export const KUBECONFIG = '/etc/kubernetes/kubelet.conf'
+export const BOOTSTRAP_KUBECONFIG = '/etc/kubernetes/bootstrap-kubelet.conf'
+export const AUTHORITY = '/etc/kubernetes/pki/ca.crt'
+export const NETWORK_CONFIG = '/etc/cni/net.d'
+export const CONTAINERD_CONFIG = '/etc/containerd/config.toml'
+
+/** What the kubelet shows of itself, and renews. */
+export const CLIENT = '/var/lib/kubelet/pki/kubelet-client-current.pem'
+
+/** How a kubelet writes down where it got its certificate. */
+export const kubeconfigOf = (server: string, authority: string): string => `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${authority}
+    server: ${server}
+  name: default-cluster
+contexts:
+- context:
+    cluster: default-cluster
+    namespace: default
+    user: default-auth
+  name: default-context
+current-context: default-context
+kind: Config
+users:
+- name: default-auth
+  user:
+    client-certificate: ${CLIENT}
+    client-key: ${CLIENT}
+`
+
+const FLANNEL = `{
+  "name": "cbr0",
+  "cniVersion": "0.3.1",
+  "plugins": [
+    {
+      "type": "flannel",
+      "delegate": {
+        "hairpinMode": true,
+        "isDefaultGateway": true
+      }
+    },
+    {
+      "type": "portmap",
+      "capabilities": {
+        "portMappings": true
+      }
+    }
+  ]
+}
+`
+
+/** What the container runs that holds a Pod's network. */
+export const SANDBOX_IMAGE = 'registry.k8s.io/pause:3.10.2'
+
+/** As containerd tells them, but for the driver of control groups, which every guide has one change. */
+export const RUNTIME_SETTINGS = `version = 3
+
+[plugins.'io.containerd.cri.v1.images'.pinned_images]
+  sandbox = '${SANDBOX_IMAGE}'
+
+[plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc]
+  runtime_type = 'io.containerd.runc.v2'
+
+  [plugins.'io.containerd.cri.v1.runtime'.containerd.runtimes.runc.options]
+    SystemdCgroup = false
+`
+
+const CONTAINERD = RUNTIME_SETTINGS.replace('SystemdCgroup = false', 'SystemdCgroup = true')
+
+const UNIT = '/usr/lib/systemd/system'
+
+export const KUBELET_UNIT = `${UNIT}/kubelet.service`
+export const KUBELET_DROP_IN = `${KUBELET_UNIT}.d/10-kubeadm.conf`
+export const CONTAINERD_UNIT = `${UNIT}/containerd.service`
+
+/** What kubeadm tells the kubelet. */
+export const KUBELET_SETTINGS: Readonly<Record<string, string>> = {
+  [KUBELET_CONFIG]: kubeletConfiguration(RUNTIME_ENDPOINT),
+  '/var/lib/kubelet/instance-config.yaml': `containerRuntimeEndpoint: "${RUNTIME_ENDPOINT}"\n`,
+  '/var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
+}
+
+/** What `kubeadm join` leaves, and the kubelet after it. */
+const JOINED: Readonly<Record<string, string>> = {
+  ...KUBELET_SETTINGS,
+  '/var/lib/kubelet/pki/kubelet.crt': certificate('the kubelet, for those who ask it'),
+  [AUTHORITY]: certificate('the cluster'),
+  [KUBECONFIG]: kubeconfigOf('https://172.18.0.2:6443', base64OfText(certificate('the cluster'))),
+  [`${NETWORK_CONFIG}/10-flannel.conflist`]: FLANNEL,
+}
+
+/** What came with the system, and the packages that somebody installed. */
+const INSTALLED: Readonly<Record<string, string>> = {
+  ...installedTexts(LATEST),
+  [CONTAINERD_CONFIG]: CONTAINERD,
+  '/etc/fstab': '/dev/sda1 / ext4 errors=remount-ro 0 1\n',
+  '/proc/sys/net/bridge/bridge-nf-call-ip6tables': '1\n',
+  '/proc/sys/net/bridge/bridge-nf-call-iptables': '1\n',
+  '/proc/sys/net/ipv4/ip_forward': '1\n',
+  '/etc/os-release':
+    'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nNAME="Debian GNU/Linux"\nVERSION_ID="12"\nVERSION_CODENAME=bookworm\nID=debian\n',
+  '/etc/crictl.yaml': 'runtime-endpoint: unix:///run/containerd/containerd.sock\n',
+  [KUBELET_UNIT]: `[Unit]
+Description=kubelet: The Kubernetes Node Agent
+Documentation=https://kubernetes.io/docs/
+Wants=network-online.target
+After=network-online.target
+
+[Service]
+ExecStart=/usr/bin/kubelet
+Restart=always
+StartLimitInterval=0
+RestartSec=10
+
+[Install]
+WantedBy=multi-user.target
+`,
+  [KUBELET_DROP_IN]: `[Service]
+Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=${KUBECONFIG}"
+Environment="KUBELET_CONFIG_ARGS=--config=${KUBELET_CONFIG}"
+EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
+EnvironmentFile=-/etc/default/kubelet
+ExecStart=
+ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+`,
+  [CONTAINERD_UNIT]: `[Unit]
+Description=containerd container runtime
+Documentation=https://containerd.io
+After=network.target dbus.service
+
+[Service]
+ExecStartPre=-/sbin/modprobe overlay
+ExecStart=/usr/bin/containerd
+Type=notify
+Delegate=yes
+KillMode=process
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`,
+}
+
+/** Programs that an administrator reaches for. Those that are not modelled say so. */
+const PROGRAMS =
+  'apt-cache apt-mark systemctl journalctl crictl ctr nerdctl runc kubelet kubeadm kubectl containerd gpg hostnamectl lsmod modprobe swapoff swapon runsc containerd-shim-runsc-v1 etcdctl etcdutl hexdump openssl curl wget ping traceroute ip bridge ss ps top free uptime kill pidof pgrep pkill netstat ifconfig arp route nc dig nslookup sysctl iptables iptables-save nft ipvsadm ipset conntrack socat jq lsb_release lsblk mount umount vi vim nano less time watch reboot shutdown poweroff useradd passwd sudo su exit'
+
+const DIRECTORIES =
+  '/boot /etc/apt /etc/apt/keyrings /etc/modules-load.d /etc/sysctl.d /etc/kubernetes /etc/kubernetes/manifests /mnt /opt /opt/cni /opt/cni/bin /proc /var/lib /var/lib/kubelet /var/lib/containerd /var/log/pods /var/log/containers /var/lib/kubelet/pods'
+
+const PLUGINS = '/opt/cni/bin'
+
+/** What the runtime starts to plug a pod in, in the order in which it is missed. */
+const NETWORK_PLUGINS = ['loopback', 'flannel', 'bridge', 'host-local', 'portmap']
+
+/** What no machine has for itself. */
+function commonFiles(texts: Readonly<Record<string, string>>): Files {
+  let files = imageFiles({ shell: 'debian', tools: PROGRAMS.split(' ') })
+  files = deleteSorted(files, '/dev/termination-log')
+  for (const path of DIRECTORIES.split(' ')) files = setSorted(files, path, directory())
+  for (const name of texts === INSTALLED ? NETWORK_PLUGINS.filter((one) => one !== 'flannel') : NETWORK_PLUGINS)
+    files = setSorted(files, `${PLUGINS}/${name}`, textFile('', 0o755))
+  return Object.entries(texts).reduce(withText, files)
+}
+
+const hostsOf = (name: string, { address }: MachineIdentity): string =>
+  `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${address}\t${name}\n`
+
+/** What a machine has that nobody has touched yet. */
+function untouched(texts: Readonly<Record<string, string>>) {
+  let common: Files | undefined
+  return rememberedWhile((identity: MachineIdentity, name: string): Files => {
+    const own = {
+      '/etc/hostname': `${name}\n`,
+      '/etc/machine-id': `${identity.machineId}\n`,
+      '/etc/hosts': hostsOf(name, identity),
+      '/etc/resolv.conf': `search ${identity.searchDomain}\nnameserver ${identity.nameserver}\n`,
+    }
+    common ??= commonFiles(texts)
+    return Object.entries(own).reduce(withText, common)
+  })
+}
+
+const [joined, onBareMachine] = [untouched({ ...INSTALLED, ...JOINED }), untouched(INSTALLED)]
+
+const YEAR = 365
+
+/** A kubelet shows by this which node it is. */
+function clientOf(name: string): string {
+  const key = utf8Bytes(`key of ${name}`)
+  const who = { commonName: `system:node:${name}`, organization: 'system:nodes', issuer: 'kubernetes' }
+  return certificateText({ ...who, names: [], from: 0, days: YEAR, key }) + pemText('EC PRIVATE KEY', key)
+}
+
+const onNode = rememberedWhile(
+  (identity: MachineIdentity, name: string): Files => withText(joined(identity, name), [CLIENT, clientOf(name)]),
+)
+
+const installedOn = ({ name, identity, bare }: Machine): Files => (bare ? onBareMachine : onNode)(identity, name)
+
+/** Whether the files that are kept are all there are. */
+const isWhole = ({ files }: Machine): boolean => hasSorted(files, '')
+
+const isWithin = (path: string, top: string): boolean => path === top || path.startsWith(`${top}/`)
+
+export const fileOn = (machine: Machine, path: string): FileNode | undefined =>
+  getSorted(machine.files, path) ?? (isWhole(machine) ? undefined : getSorted(installedOn(machine), path))
+
+/** Why a pod cannot be plugged in, in the words of the runtime; undefined while all programs for it are there. */
+export function pluginProblem(machine: Machine): string | undefined {
+  const missing = NETWORK_PLUGINS.find((name) => !fileOn(machine, `${PLUGINS}/${name}`))
+  if (missing === undefined) return undefined
+  const isAsked = missing === 'bridge' || missing === 'host-local'
+  const why = `failed to find plugin "${missing}" in path [${PLUGINS}]`
+  return `plugin type="${isAsked ? 'flannel' : missing}" failed (add): ${isAsked ? 'failed to delegate add: ' : ''}${why}`
+}
+
+/** Sets the nodes below a path of one tree into another, with paths that begin there. */
+function putBelow(files: Files, from: Files, path: string): Files {
+  let all = files
+  visitSorted(
+    from,
+    (node, key) => void (isWithin(key, path) && (all = setSorted(all, key.slice(path.length), node))),
+    path,
+    `${path}/\uffff`,
+  )
+  return all
+}
+
+/** Only what lies below a path of the machine, as if that were the root. */
+export function filesBelow(machine: Machine, path: string): Files {
+  const first = isWhole(machine)
+    ? noFiles
+    : path === ''
+      ? installedOn(machine)
+      : putBelow(noFiles, installedOn(machine), path)
+  return putBelow(first, machine.files, path)
+}
+
+const all = (machine: Machine): Files => setSorted(filesBelow(machine, ''), '', directory())
+
+/** The machine's files with everything below a path replaced. */
+export function withPart(machine: Machine, path: string, part: Files): Files {
+  const touches =
+    !isWhole(machine) && sortedKeys(installedOn(machine), path, `${path}/\uffff`).some((key) => isWithin(key, path))
+  let files = touches ? all(machine) : machine.files
+  for (const key of sortedKeys(files, path, `${path}/\uffff`))
+    if (key !== '' && isWithin(key, path) && !hasSorted(part, key.slice(path.length))) files = deleteSorted(files, key)
+  visitSorted(part, (node, key) => void (files = setSorted(files, `${path}${key}`, node)))
+  return files
+}

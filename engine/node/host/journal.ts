@@ -1,0 +1,355 @@
+/**
+ * `journalctl`: what the machine's services said. Nothing is written down while nobody reads: lines follow from what happened to the
+ * services, and from how the pods of the machine are.
+ *
+ * Upstream: systemd 252, the kubelet's own messages at its usual verbosity
+ * Left out: most lines of a start that say nothing to an administrator, lines about pods that are gone, the versions of earlier starts, other units than these two.
+ */
+
+import type { ProgramHost } from '../../images/program.ts'
+import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
+import { goQuote } from '../../std/go-text.ts'
+import { MONTHS } from '../../std/months.ts'
+import { EPOCH, type Millis, minutes, parseUnix, seconds, timestamp } from '../../std/time.ts'
+import { manifestsOf } from '../kubelet/manifest.ts'
+import type { Failure, PodRecord } from '../kubelet/pod-record.ts'
+import { recordsIn } from '../kubelet/resting-pod.ts'
+import { LATEST } from '../releases.ts'
+import type { Machine } from '../slice.ts'
+import type { Turn } from '../turn.ts'
+import { fileOn } from './files.ts'
+import { RESTARTED_AFTER, type ServiceEvent, type ServiceName, servicesOf } from './service.ts'
+
+export interface JournalLine {
+  readonly at: Millis
+  /** `kubelet[812]`, `systemd[1]` */
+  readonly from: string
+  readonly text: string
+}
+
+export const TITLES: Readonly<Record<ServiceName, string>> = {
+  kubelet: 'kubelet.service - kubelet: The Kubernetes Node Agent',
+  containerd: 'containerd.service - containerd container runtime',
+}
+
+/** Every start has a number of its own. */
+export const pidAt = (service: ServiceName, at: Millis): number =>
+  (service === 'kubelet' ? 812 : 640) + (Math.floor(at / 1000) % 30_000)
+
+/** The number of the process that runs, or ran last. */
+export function lastPid(machine: Machine, name: ServiceName): number {
+  const starts = servicesOf(machine).history.filter(({ service, became }) => service === name && became !== 'stopped')
+  return pidAt(name, starts.at(-1)?.at ?? 0)
+}
+
+/** `Jan 05 09:00:03` */
+const stamp = (at: Millis): string => {
+  const text = timestamp(at)
+  return `${MONTHS[Number(text.slice(5, 7)) - 1]} ${text.slice(8, 10)} ${text.slice(11, 19)}`
+}
+
+/** `I0105 09:00:03.250000` */
+function klogHead(level: string, at: Millis): string {
+  const text = timestamp(at)
+  const micros = String((at % 1000) * 1000).padStart(6, '0')
+  return `${level}${text.slice(5, 7)}${text.slice(8, 10)} ${text.slice(11, 19)}.${micros}`
+}
+
+type Said = readonly [after: Millis, level: string, where: string, text: string]
+
+const kubeletLine = (at: Millis, pid: number, [after, level, where, text]: Said): JournalLine => ({
+  at: at + after,
+  from: `kubelet[${pid}]`,
+  text: `${klogHead(level, at + after)} ${String(pid).padStart(7)} ${where}] ${text}`,
+})
+
+const bySystemd = (at: Millis, text: string): JournalLine => ({ at, from: 'systemd[1]', text })
+
+const versionLine = ({ kubelet }: Machine): Said => [
+  310,
+  'I',
+  'server.go:545',
+  `"Kubelet version" kubeletVersion="${kubelet.version ?? LATEST}"`,
+]
+
+const beginning = (machine: Machine): readonly Said[] => [
+  versionLine(machine),
+  [312, 'I', 'server.go:547', '"Golang settings" GOGC="" GOMAXPROCS="" GOTRACEBACK=""'],
+  [620, 'I', 'kubelet.go:485', '"Attempting to sync node with API server"'],
+  [620, 'I', 'kubelet.go:386', '"Adding static pod path" path="/etc/kubernetes/manifests"'],
+  [621, 'I', 'kubelet.go:397', '"Adding apiserver pod source"'],
+  [
+    640,
+    'I',
+    'kuberuntime_manager.go:308',
+    '"Container runtime initialized" containerRuntime="containerd" version="v2.4.2" apiVersion="v1"',
+  ],
+  [690, 'I', 'server.go:1285', '"Started kubelet"'],
+  [710, 'I', 'server.go:193', '"Starting to listen" address="0.0.0.0" port=10250'],
+  [1010, 'I', 'kubelet_node_status.go:75', `"Attempting to register node" node=${goQuote(machine.name)}`],
+]
+
+const registered = ({ name }: Machine): readonly Said[] => [
+  [1100, 'I', 'kubelet_node_status.go:78', `"Successfully registered node" node=${goQuote(name)}`],
+  [1620, 'I', 'apiserver.go:51', '"Watching apiserver"'],
+]
+
+const unregistered = (name: string, why: string): readonly Said[] => {
+  const address = /dial tcp (\S+):/.exec(why)?.[1] ?? ''
+  const problem = `Post "https://${address}/api/v1/nodes": ${why}`
+  return [
+    [
+      1100,
+      'E',
+      'kubelet_node_status.go:107',
+      `"Unable to register node with API server" err=${goQuote(problem)} node=${goQuote(name)}`,
+    ],
+  ]
+}
+
+/** A start that lasts. */
+function started(machine: Machine, { at, service }: ServiceEvent): readonly JournalLine[] {
+  const pid = pidAt(service, at)
+  const told = bySystemd(at, `Started ${TITLES[service]}.`)
+  if (service === 'containerd') {
+    const said = `time="${timestamp(at)}" level=info msg="containerd successfully booted in 0.041s"`
+    return [{ at, from: `containerd[${pid}]`, text: said }, told]
+  }
+  const { deaf } = servicesOf(machine).kubelet
+  const all = [...beginning(machine), ...(deaf ? unregistered(machine.name, deaf) : registered(machine))]
+  return [told, ...all.map((said) => kubeletLine(at, pid, said))]
+}
+
+const stopped = ({ at, service }: ServiceEvent): readonly JournalLine[] => [
+  bySystemd(at, `Stopping ${TITLES[service]}...`),
+  bySystemd(at, `${service}.service: Deactivated successfully.`),
+  bySystemd(at, `Stopped ${TITLES[service]}.`),
+]
+
+const ending = (service: ServiceName, at: Millis): readonly JournalLine[] => [
+  bySystemd(at, `${service}.service: Main process exited, code=exited, status=1/FAILURE`),
+  bySystemd(at, `${service}.service: Failed with result 'exit-code'.`),
+]
+
+function failure(machine: Machine, service: ServiceName, at: Millis, why: string): readonly JournalLine[] {
+  const pid = pidAt(service, at)
+  const began = bySystemd(at, `Started ${TITLES[service]}.`)
+  if (service === 'containerd')
+    return [began, { at, from: `containerd[${pid}]`, text: `containerd: ${why}` }, ...ending(service, at)]
+  const late: readonly Said[] = why.startsWith('failed to run') ? [versionLine(machine)] : []
+  const said: Said = [330, 'E', 'run.go:72', `"command failed" err=${goQuote(why)}`]
+  return [began, ...[...late, said].map((one) => kubeletLine(at, pid, one)), ...ending(service, at + 340)]
+}
+
+/** One start after another that comes to the same end. Of very many the last are told. */
+function failing(machine: Machine, { at, service, why = '' }: ServiceEvent, until: Millis): readonly JournalLine[] {
+  const count = Math.floor((until - at) / RESTARTED_AFTER)
+  const first = Math.max(0, count - 100)
+  return Array.from({ length: count - first + 1 }, (_, i) => first + i).flatMap((restart) => {
+    const begins = at + restart * RESTARTED_AFTER
+    const scheduled = `${service}.service: Scheduled restart job, restart counter is at ${restart}.`
+    return [...(restart > 0 ? [bySystemd(begins, scheduled)] : []), ...failure(machine, service, begins, why)]
+  })
+}
+
+// ---- how its pods are ----
+
+const keyOf = ({ pod }: PodRecord): string => `${pod.metadata.namespace}/${pod.metadata.name}`
+
+const aboutPod = (record: PodRecord): string =>
+  `pod=${goQuote(keyOf(record))} podUID=${goQuote(record.pod.metadata.uid)}`
+
+function trouble(record: PodRecord, [container, { reason, message }]: readonly [string, Failure]): string {
+  const why = `failed to "StartContainer" for ${goQuote(container)} with ${reason}: ${goQuote(message)}`
+  return `"Error syncing pod, skipping" err=${goQuote(why)} ${aboutPod(record)}`
+}
+
+/** What the kubelet last had to say of each pod. */
+function ofPod(machine: Machine, record: PodRecord): readonly JournalLine[] {
+  const pid = pidAt('kubelet', machine.kubelet.startedAt)
+  const begun = Math.max(0, ...record.runtime.containers.map(({ startedAt }) => startedAt))
+  const seen = record.worker.syncedAt ?? begun
+  const running = record.runtime.containers.filter(({ state }) => state === 'running').length > 0
+  const name = keyOf(record)
+  const ready: Said = [
+    0,
+    'I',
+    'pod_startup_latency_tracker.go:148',
+    `"Observed pod startup duration" pod=${goQuote(name)}`,
+  ]
+  const failures = Object.entries(record.failures).map(
+    (entry): Said => [0, 'E', 'pod_workers.go:1338', trouble(record, entry)],
+  )
+  return [
+    ...(running && begun >= machine.kubelet.startedAt ? [kubeletLine(begun, pid, ready)] : []),
+    ...failures.map((said) => kubeletLine(seen, pid, said)),
+  ]
+}
+
+/** It reads its manifests again and again, and complains each time; told are the last. */
+function ofManifests(turn: Turn): readonly JournalLine[] {
+  const { machine, at } = turn
+  const { startedAt } = machine.kubelet
+  const period = seconds(20)
+  const read = startedAt + Math.floor((at.now - startedAt) / period) * period
+  const pid = pidAt('kubelet', startedAt)
+  return manifestsOf(turn).flatMap(({ path, problem }) => {
+    if (problem === undefined) return []
+    const written = fileOn(machine, path)!.modified
+    const unread = `can't process config file ${goQuote(path)}: ${problem}`
+    const watched = `"Unable to process watch event" err=${goQuote(unread)}`
+    const text = `"Could not process manifest file" err=${goQuote(problem)} path=${goQuote(path)}`
+    return [
+      ...(written > startedAt ? [kubeletLine(written, pid, [0, 'E', 'file.go:107', watched])] : []),
+      ...(written <= read ? [kubeletLine(read, pid, [0, 'E', 'file.go:186', text])] : []),
+    ]
+  })
+}
+
+function ofNode({ kubelet, name }: Machine): readonly JournalLine[] {
+  if (!kubelet.trouble) return []
+  const { since, message } = kubelet.trouble
+  const condition = JSON.stringify({ type: 'Ready', status: 'False', reason: 'KubeletNotReady', message })
+  const text = `"Node became not ready" node=${goQuote(name)} condition=${condition}`
+  return [kubeletLine(since, pidAt('kubelet', kubelet.startedAt), [0, 'I', 'setters.go:547', text])]
+}
+
+function ofRunningKubelet(turn: Turn): readonly JournalLine[] {
+  const { machine } = turn
+  if (!machine.kubelet.running) return []
+  return [...recordsIn(machine).flatMap((record) => ofPod(machine, record)), ...ofManifests(turn), ...ofNode(machine)]
+}
+
+/** Everything that some of the services said, oldest first. */
+export function journalOf(turn: Turn, wanted: readonly ServiceName[]): readonly JournalLine[] {
+  const { history } = servicesOf(turn.machine)
+  const lines = wanted.flatMap((name) => {
+    const events = history.filter(({ service }) => service === name)
+    return events.flatMap((event, i) => {
+      if (event.became === 'failing') return failing(turn.machine, event, events[i + 1]?.at ?? turn.at.now)
+      return event.became === 'stopped' ? stopped(event) : started(turn.machine, event)
+    })
+  })
+  const pods = wanted.includes('kubelet') ? ofRunningKubelet(turn) : []
+  return [...lines, ...pods].filter(({ at }) => at <= turn.at.now).sort((one, other) => one.at - other.at)
+}
+
+export const lineText = (machine: Machine, { at, from, text }: JournalLine): string =>
+  `${stamp(at)} ${machine.name} ${from}: ${text}\n`
+
+// ---- the command ----
+
+interface Wish {
+  readonly units: readonly ServiceName[]
+  readonly most: number
+  readonly since: Millis
+  readonly follows: boolean
+  readonly newestFirst: boolean
+  readonly isBare: boolean
+}
+
+const UNITS: Readonly<Record<string, Millis>> = {
+  s: seconds(1),
+  sec: seconds(1),
+  second: seconds(1),
+  m: minutes(1),
+  min: minutes(1),
+  minute: minutes(1),
+  h: minutes(60),
+  hour: minutes(60),
+  d: minutes(1440),
+  day: minutes(1440),
+}
+
+/** `5 min ago`, `-1h`, `today`, `2026-01-05 09:00:00` */
+function instantIn(text: string, now: Millis): Millis | undefined {
+  const [, count, unit = ''] = /^-?(\d+) ?([a-z]+?)s?(?: ago)?$/.exec(text) ?? []
+  if (count !== undefined && UNITS[unit]) return now - Number(count) * UNITS[unit]
+  if (text === 'today') return instantIn(timestamp(now).slice(0, 10), now)
+  if (text === 'now') return now
+  const unix = parseUnix(`${text.length === 10 ? `${text} 00:00:00` : text}Z`.replace(' ', 'T'))
+  return unix === undefined ? undefined : unix - EPOCH
+}
+
+const FLAGS: Readonly<Record<string, string>> = {
+  '--unit': 'u',
+  '--lines': 'n',
+  '--since': 'S',
+  '--follow': 'f',
+  '--reverse': 'r',
+  '--output': 'o',
+  '--no-pager': '',
+  '--pager-end': 'e',
+  '--catalog': 'x',
+  '--quiet': 'q',
+  '--boot': 'b',
+}
+
+const WITH_VALUE = 'unSo'
+
+/** Letters with their values, in whichever way they were written. */
+function flagsIn(argv: readonly string[]): ReadonlyMap<string, readonly string[]> | string {
+  const found = new Map<string, readonly string[]>()
+  for (let at = 1; at < argv.length; at++) {
+    const word = argv[at]!
+    const [long, value] = word.startsWith('--') ? [word.split('=', 1)[0]!, word.split('=')[1]] : [undefined, undefined]
+    const letters = long === undefined ? word.slice(1) : FLAGS[long]
+    if (letters === undefined) return `journalctl: unrecognized option '${word}'\n`
+    for (let i = 0; i < letters.length; i++) {
+      const letter = letters[i]!
+      if (!Object.values(FLAGS).includes(letter)) return `journalctl: invalid option -- '${letter}'\n`
+      const takes = WITH_VALUE.includes(letter)
+      const rest = letters.slice(i + 1)
+      const given = takes ? (value ?? (rest || argv[++at] || '')) : ''
+      found.set(letter, [...(found.get(letter) ?? []), given])
+      if (takes) break
+    }
+  }
+  return found
+}
+
+const isService = (name: string): name is ServiceName => name === 'kubelet' || name === 'containerd'
+
+function wishOf(argv: readonly string[], now: Millis): Wish | string {
+  const flags = flagsIn(argv)
+  if (typeof flags === 'string') return flags
+  const units = (flags.get('u') ?? ['containerd', 'kubelet']).map((unit) => unit.replace(/\.service$/, ''))
+  const since = flags.get('S')?.[0]
+  const instant = since === undefined ? 0 : instantIn(since, now)
+  if (instant === undefined) return `Failed to parse timestamp: ${since}\n`
+  const follows = flags.has('f')
+  return {
+    units: units.filter(isService),
+    most: Number(flags.get('n')?.[0] || (follows || flags.has('n') ? 10 : Number.POSITIVE_INFINITY)),
+    since: instant,
+    follows,
+    newestFirst: flags.has('r'),
+    isBare: flags.get('o')?.[0] === 'cat',
+  }
+}
+
+function textOf({ turn }: ReturnType<ProgramHost['kernel']>, wish: Wish): string {
+  const lines = journalOf(turn, wish.units).filter(({ at }) => at >= wish.since)
+  const shown = wish.most === Number.POSITIVE_INFINITY ? lines : wish.most === 0 ? [] : lines.slice(-wish.most)
+  const ordered = wish.newestFirst ? shown.toReversed() : shown
+  return ordered.map((line) => (wish.isBare ? `${line.text}\n` : lineText(turn.machine, line))).join('')
+}
+
+/** How often whoever follows looks. */
+const PERIOD = seconds(1)
+
+/** `told`: up to when lines were shown. */
+export const journalctl = (host: ProgramHost): Command<{ readonly told: Millis }> => ({
+  run: (state, input, command: CommandHost): readonly [{ readonly told: Millis }, CommandOutput] => {
+    const now = command.now()
+    if (input.type === 'signal') return [{ told: now }, { exit: 130 }]
+    const wish = wishOf(command.argv, now)
+    if (typeof wish === 'string') return [{ told: now }, { stderr: wish, exit: 1 }]
+    const text = textOf(
+      host.kernel(),
+      state ? { ...wish, since: state.told + 1, most: Number.POSITIVE_INFINITY } : wish,
+    )
+    if (wish.follows) return [{ told: now }, { stdout: text, wakeAt: now + PERIOD }]
+    return [{ told: now }, { stdout: text || '-- No entries --\n', exit: 0 }]
+  },
+})

@@ -1,0 +1,37 @@
+/**
+ * What the network of a machine has written down there: Flannel, which range is the machine's, and host-local, which addresses of it are given.
+ *
+ * Upstream: flannel-io/flannel, containernetworking/plugins/plugins/ipam/host-local
+ */
+
+import { type Files, type Mount, noFiles, withText } from '../../images/file-tree.ts'
+import { sortedValues } from '../../std/sorted.ts'
+import { recordIn } from '../kubelet/resting-pod.ts'
+import { subnetEnv } from '../network/flannel.ts'
+import { ADDRESSES } from '../network/ip-command.ts'
+import { sandboxId } from '../runtime/sandbox-id.ts'
+import type { Turn } from '../turn.ts'
+
+/** Nobody sees these as mounts of their own. */
+const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
+
+const filesOf = (texts: Readonly<Record<string, string>>): Files => Object.entries(texts).reduce(withText, noFiles)
+
+/** A file for each address, with the sandbox that has it. */
+function givenAddresses(turn: Turn): Files {
+  const { machine } = turn
+  const { pods, lastReserved = '' } = machine.network
+  const given = sortedValues(pods).map(({ address, uid }) => {
+    const record = recordIn(machine, uid)
+    const [sandbox = { attempt: 0 }] = record?.runtime.sandboxes ?? []
+    return [`/${address}`, `${record ? sandboxId(turn, record.pod, sandbox.attempt) : ''}\r\neth0`]
+  })
+  return filesOf({ ...Object.fromEntries(given), '/last_reserved_ip.0': lastReserved, '/lock': '' })
+}
+
+export const networkMounts = (turn: Turn): readonly Mount[] => [
+  ...(turn.machine.network.overlay
+    ? [mount('/run/flannel', filesOf({ '/subnet.env': subnetEnv(turn.machine.network) }))]
+    : []),
+  ...(turn.machine.network.bridged ? [mount(ADDRESSES, givenAddresses(turn))] : []),
+]

@@ -1,0 +1,67 @@
+/**
+ * What containerd hands to runc for a container: where its control group lies, and what requests and limits have become there. Here one sees
+ * what a Pod's class of service is good for.
+ *
+ * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, containerd's internal/cri/opts
+ * Left out: all of the specification but the score for want of memory, the control group and its resources; limits that a container has only
+ * through its Pod.
+ */
+
+import { amountOf } from '../../api/quantity-units.ts'
+import type { Container, Pod } from '../../api/types.generated.ts'
+import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
+import { containerNamed } from '../kubelet/container-kind.ts'
+import { FEWEST_SHARES, PERIOD_MICROSECONDS, quotaOf, resourcesOf, sharesOf } from '../kubelet/control-group.ts'
+import { oomScoreOf, SANDBOX_OOM_SCORE } from '../kubelet/oom-score.ts'
+import type { PodRecord } from '../kubelet/pod-record.ts'
+import type { ContainerRecord } from '../runtime/runtime.ts'
+import type { Machine } from '../slice.ts'
+import { CONTAINERD_CONFIG, fileOn } from './files.ts'
+
+/** Guaranteed Pods lie right below all Pods, the others below their class. */
+function groupsOf(pod: Pod): readonly string[] {
+  const quality = qualityOfService(pod)
+  return ['kubepods', ...(quality === 'Guaranteed' ? [] : [quality.toLowerCase()]), `pod${pod.metadata.uid}`]
+}
+
+const isBySystemd = (machine: Machine): boolean =>
+  /^\s*SystemdCgroup\s*=\s*true/m.test(fileOn(machine, CONTAINERD_CONFIG)?.text ?? '')
+
+/** For systemd a dash leads a level down, so those of a uid are written otherwise. */
+function controlGroupOf(machine: Machine, pod: Pod, id: string): string {
+  const groups = groupsOf(pod)
+  if (!isBySystemd(machine)) return `/${groups.join('/')}/${id}`
+  return `${groups.map((group) => group.replaceAll('-', '_')).join('-')}.slice:cri-containerd:${id}`
+}
+
+/** What is not limited is not named. Nothing may be swapped: `swap` counts the memory, too. */
+function limitsOf(resources: NonNullable<Container['resources']>) {
+  const bytes = amountOf(resources.limits?.memory)
+  const quota = quotaOf(resources)
+  return {
+    memory: bytes > 0 ? { limit: bytes, swap: bytes } : {},
+    cpu: { shares: sharesOf(resources), ...(quota !== undefined && { quota }), period: PERIOD_MICROSECONDS },
+  }
+}
+
+const specOf = (oomScoreAdj: number, cgroupsPath: string, resources: object) => ({
+  process: { oomScoreAdj },
+  linux: { resources, cgroupsPath },
+})
+
+export function containerSpec(machine: Machine, record: PodRecord, { id, name }: ContainerRecord): object {
+  const container = containerNamed(record.pod, name) ?? { name }
+  const score = oomScoreOf(record.pod, container, machine.capacity.memoryBytes)
+  return specOf(score, controlGroupOf(machine, record.pod, id), limitsOf(resourcesOf(record, container)))
+}
+
+export const sandboxSpec = (machine: Machine, pod: Pod, id: string): object =>
+  specOf(SANDBOX_OOM_SCORE, controlGroupOf(machine, pod, id), { cpu: { shares: FEWEST_SHARES } })
+
+/** By these the kubelet knows what is whose. A sandbox has no name. */
+export const runtimeLabels = ({ metadata }: Pod, container?: string) => ({
+  ...(container !== undefined && { 'io.kubernetes.container.name': container }),
+  'io.kubernetes.pod.name': metadata.name,
+  'io.kubernetes.pod.namespace': metadata.namespace,
+  'io.kubernetes.pod.uid': metadata.uid,
+})

@@ -1,0 +1,183 @@
+/**
+ * `systemctl`: asks how a service is, and wishes it otherwise. The wish is a fact of the machine that happens a moment later, and the command
+ * waits for it.
+ *
+ * Upstream: systemd 252
+ * Left out: other units than kubelet.service and containerd.service, how much a service has used, masking.
+ */
+
+import type { ProgramHost } from '../../images/program.ts'
+import type { Command, CommandOutput } from '../../shell/command.ts'
+import { humanDuration } from '../../std/human-duration.ts'
+import { type Millis, timestamp } from '../../std/time.ts'
+import type { MachineFact } from '../fact.ts'
+import { after } from '../turn.ts'
+import { CONTAINERD_UNIT, fileOn, KUBELET_DROP_IN, KUBELET_UNIT } from './files.ts'
+import { journalOf, lastPid, lineText, TITLES } from './journal.ts'
+import { isUp, RESTARTED_AFTER, type Service, type ServiceName, servicesOf } from './service.ts'
+
+type Answer = CommandOutput & { readonly exit: number }
+
+interface Wanted {
+  readonly verb: string
+  readonly units: readonly string[]
+  /** So many lines of the journal. */
+  readonly lines: number
+  readonly now: boolean
+}
+
+function wantedIn(argv: readonly string[]): Wanted {
+  const at = argv.findIndex((word) => word === '-n' || word === '--lines')
+  const words = at < 0 ? argv : argv.toSpliced(at, 2)
+  const joined = /^(?:-n|--lines=)(\d+)$/.exec(argv.find((word) => /^(-n|--lines=)\d/.test(word)) ?? '')?.[1]
+  const [verb = '', ...units] = words.slice(1).filter((word) => !word.startsWith('-'))
+  return { verb, units, lines: Number((at < 0 ? joined : argv[at + 1]) ?? 10), now: argv.includes('--now') }
+}
+
+const FILES: Readonly<Record<ServiceName, readonly string[]>> = {
+  kubelet: [KUBELET_UNIT, KUBELET_DROP_IN],
+  containerd: [CONTAINERD_UNIT],
+}
+
+const PROGRAMS: Readonly<Record<ServiceName, string>> = {
+  kubelet:
+    '/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml',
+  containerd: '/usr/bin/containerd',
+}
+
+const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
+
+/** `Mon 2026-01-05 09:00:00 UTC`; the cluster's time begins on a Monday. */
+function sinceText(at: Millis): string {
+  const text = timestamp(at)
+  const day = DAYS[(1 + Math.floor((at + 9 * 3_600_000) / 86_400_000)) % 7]
+  return `${day} ${text.slice(0, 10)} ${text.slice(11, 19)} UTC`
+}
+
+const ago = (at: Millis, now: Millis): string => `${humanDuration(now - at).replace(/m(?=\d|$)/, 'min ')}`.trimEnd()
+
+/** A service that fails is between two starts most of the time. */
+function activity(service: Service, now: Millis): string {
+  const { since, problem, wanted } = service
+  const last = problem ? now - ((now - since) % RESTARTED_AFTER) : since
+  const when = `since ${sinceText(last)}; ${ago(last, now)} ago`
+  if (problem) return `activating (auto-restart) (Result: exit-code) ${when}`
+  return wanted ? `active (running) ${when}` : `inactive (dead) ${when}`
+}
+
+function statusText(host: ProgramHost, name: ServiceName, { lines: most }: Wanted): string {
+  const { turn } = host.kernel()
+  const { machine, at } = turn
+  const service = servicesOf(machine)[name]
+  const [unit, dropIn] = FILES[name]
+  const pid = lastPid(machine, name)
+  const program = PROGRAMS[name]
+  const outcome = service.problem ? 'code=exited, status=1/FAILURE' : 'code=exited, status=0/SUCCESS'
+  const up = isUp(service)
+  const lines = [
+    `${service.wanted ? '●' : '○'} ${TITLES[name]}`,
+    `     Loaded: loaded (${unit}; ${service.enabled ? 'enabled' : 'disabled'}; preset: enabled)`,
+    ...(dropIn ? [`    Drop-In: ${unit}.d`, `             └─${dropIn.slice(dropIn.lastIndexOf('/') + 1)}`] : []),
+    `     Active: ${activity(service, at.now)}`,
+    `       Docs: ${name === 'kubelet' ? 'https://kubernetes.io/docs/' : 'https://containerd.io'}`,
+    ...(up ? [] : [`    Process: ${pid} ExecStart=${program} (${outcome})`]),
+    `   Main PID: ${pid} (${up ? name : outcome})`,
+    ...(up ? [`     CGroup: /system.slice/${name}.service`, `             └─${pid} ${program}`] : []),
+    '',
+  ]
+  const said = journalOf(turn, [name])
+    .slice(most === 0 ? Number.POSITIVE_INFINITY : -most)
+    .map((line) => lineText(machine, line))
+  return `${lines.join('\n')}\n${said.join('')}`
+}
+
+const stateOf = (service: Service): string => (service.problem ? 'activating' : service.wanted ? 'active' : 'inactive')
+
+const NOT_ACTIVE = 3
+
+const asked: Readonly<Record<string, (host: ProgramHost, name: ServiceName, wanted: Wanted) => Answer>> = {
+  status: (host, name, wanted) => {
+    const service = servicesOf(host.kernel().turn.machine)[name]
+    return { stdout: statusText(host, name, wanted), exit: isUp(service) ? 0 : NOT_ACTIVE }
+  },
+  'is-active': (host, name) => {
+    const service = servicesOf(host.kernel().turn.machine)[name]
+    return { stdout: `${stateOf(service)}\n`, exit: isUp(service) ? 0 : NOT_ACTIVE }
+  },
+  'is-enabled': (host, name) => {
+    const { enabled } = servicesOf(host.kernel().turn.machine)[name]
+    return { stdout: enabled ? 'enabled\n' : 'disabled\n', exit: enabled ? 0 : 1 }
+  },
+  cat: (host, name) => {
+    const { machine } = host.kernel().turn
+    const texts = FILES[name].map((path) => `# ${path}\n${fileOn(machine, path)?.text ?? ''}`)
+    return { stdout: texts.join('\n'), exit: 0 }
+  },
+}
+
+type Verb = Extract<MachineFact, { readonly type: 'service/asked' }>['verb']
+
+const WISHES: readonly string[] = ['start', 'stop', 'restart', 'enable', 'disable']
+
+/** Until systemd has done it. */
+const DONE_AFTER: Millis = 300
+
+function wish(host: ProgramHost, service: ServiceName, verb: Verb): void {
+  after(host.kernel().turn, 0, { type: 'service/asked', service, verb })
+}
+
+const LINK = '/etc/systemd/system/multi-user.target.wants'
+
+function linkText(host: ProgramHost, verb: string, name: ServiceName): string {
+  const { enabled } = servicesOf(host.kernel().turn.machine)[name]
+  if (verb === 'enable' && !enabled) return `Created symlink ${LINK}/${name}.service → ${FILES[name][0]}.\n`
+  return verb === 'disable' && enabled ? `Removed "${LINK}/${name}.service".\n` : ''
+}
+
+const UNKNOWN: Readonly<Record<string, readonly [code: number, say: (unit: string) => string]>> = {
+  status: [4, (unit) => `Unit ${unit} could not be found.\n`],
+  cat: [1, (unit) => `No files found for ${unit}.\n`],
+}
+
+function unknownUnit(verb: string, unit: string): Answer {
+  const [exit, say] = UNKNOWN[verb] ?? [5, () => `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`]
+  return { stderr: say(unit), exit }
+}
+
+const isService = (name: string): name is ServiceName => Object.hasOwn(FILES, name)
+
+function answer(host: ProgramHost, argv: readonly string[]): CommandOutput {
+  const wanted = wantedIn(argv)
+  const { verb, units } = wanted
+  if (verb === 'daemon-reload') return { exit: 0 }
+  if (!asked[verb] && !WISHES.includes(verb))
+    return { stderr: `systemctl: kubefold does not model "${verb || 'list-units'}"\n`, exit: 1 }
+  if (units.length === 0) return { stderr: 'Too few arguments.\n', exit: 1 }
+  return units.map((unit) => answerFor(host, wanted, unit.replace(/\.service$/, ''))).reduce(together)
+}
+
+function answerFor(host: ProgramHost, wanted: Wanted, name: string): CommandOutput {
+  const { verb } = wanted
+  if (!isService(name)) return unknownUnit(verb, `${name}.service`)
+  if (asked[verb]) return asked[verb](host, name, wanted)
+  const stderr = linkText(host, verb, name)
+  wish(host, name, verb as Verb)
+  if (wanted.now) wish(host, name, verb === 'enable' ? 'start' : 'stop')
+  return { ...(stderr && { stderr }), wakeAt: host.now() + DONE_AFTER }
+}
+
+/** Several units are answered for one after the other. */
+const together = (one: CommandOutput, other: CommandOutput): CommandOutput => ({
+  ...one,
+  ...other,
+  stdout: (one.stdout ?? '') + (other.stdout ?? ''),
+  stderr: (one.stderr ?? '') + (other.stderr ?? ''),
+  ...(one.exit && { exit: one.exit }),
+})
+
+export const systemctl = (host: ProgramHost): Command<null> => ({
+  run: (_state, input, { argv }) => {
+    if (input.type === 'signal') return [null, { exit: 130 }]
+    return [null, input.type === 'woke' ? { exit: 0 } : answer(host, argv)]
+  },
+})

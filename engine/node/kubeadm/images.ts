@@ -1,0 +1,52 @@
+/**
+ * The images of which a control plane is made.
+ *
+ * Upstream: cmd/kubeadm/app/images
+ */
+
+import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
+import { fetchImage, pullTime } from '../../images/registry/registry.ts'
+import { seconds } from '../../std/time.ts'
+import { RUNTIME_ENDPOINT } from '../host/kubelet-configuration.ts'
+import { noRuntimeAt } from '../host/kubelet-problem.ts'
+import { isUp, servicesOf } from '../host/service.ts'
+import { nodeChanged } from '../node.ts'
+import { besideOf } from '../releases.ts'
+import { imageOnDisk, withImage } from '../runtime/image-store.ts'
+import type { Turn } from '../turn.ts'
+import { type Desk, type Told, turnOf } from './workflow.ts'
+
+export const IMAGE_COUNT = 7
+
+export function imagesFor(version: string): readonly string[] {
+  const { coredns, pause, etcd } = besideOf(version)
+  return [
+    ...['apiserver', 'controller-manager', 'scheduler', 'proxy'].map(
+      (name) => `registry.k8s.io/kube-${name}:${version}`,
+    ),
+    `registry.k8s.io/coredns/coredns:${coredns}`,
+    `registry.k8s.io/pause:${pause}`,
+    `registry.k8s.io/etcd:${etcd}-0`,
+  ]
+}
+
+/** Why the runtime cannot be asked; undefined when it can. */
+export const runtimeProblem = ({ machine }: Turn): string | undefined =>
+  isUp(servicesOf(machine).containerd)
+    ? undefined
+    : `failed to create new CRI runtime service: ${noRuntimeAt(RUNTIME_ENDPOINT)}`
+
+/** Gets one image onto the machine, which takes its time. */
+export function pullImage(desk: Desk, image: string): Told {
+  const turn = turnOf(desk)
+  const problem = runtimeProblem(turn)
+  if (problem) return { fails: problem }
+  const reference = parseImage(image) as ImageReference
+  const { images, mirror, identity } = turn.machine
+  if (imageOnDisk(images, reference)) return { takes: seconds(0.1) }
+  const fetched = fetchImage(reference, mirror, undefined, identity.nameserver)
+  if ('problem' in fetched) return { fails: `failed to pull image ${image}: ${fetched.problem}` }
+  turn.machine = { ...turn.machine, images: withImage(images, fetched.image, reference.name) }
+  nodeChanged(turn)
+  return { takes: pullTime(fetched.image) }
+}

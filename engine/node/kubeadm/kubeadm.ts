@@ -1,0 +1,165 @@
+/**
+ * `kubeadm`: makes a cluster of machines, and machines nodes of it.
+ *
+ * Upstream: cmd/kubeadm
+ * Left out: configuration files, single phases but for `init phase upload-certs`, dry runs, patches; each says so.
+ */
+
+import type { ProgramHost } from '../../images/program.ts'
+import { type Flag, type Flags, parseFlags } from '../../kubectl/flags.ts'
+import { atOnce, type Command } from '../../shell/command.ts'
+import { minorOf } from '../releases.ts'
+import { CHECK_STEPS, RENEW_STEPS } from './certs.ts'
+import { IMAGE_COUNT, imagesFor, pullImage } from './images.ts'
+import { INIT_STEPS } from './init.ts'
+import { JOIN_STEPS } from './join.ts'
+import { JOINING } from './objects.ts'
+import { RESET_STEPS } from './reset.ts'
+import { needsAdmin, TOKEN_STEPS } from './tokens.ts'
+import { APPLY_STEPS, NODE_STEPS } from './upgrade/apply.ts'
+import { PLAN_STEPS } from './upgrade/plan.ts'
+import { keyMakesSense, uploadingCertificates } from './upload-certs.ts'
+import { errorText, ownVersion, type Step, workflow } from './workflow.ts'
+
+interface Subcommand {
+  readonly flags: Flags
+  readonly steps: readonly Step[]
+}
+
+const text = (help: string, value = ''): Flag => ({ kind: 'string', default: value, help })
+const on = (help: string): Flag => ({ kind: 'bool', help })
+const list = (help: string, value = '[]'): Flag => ({ kind: 'stringSlice', default: value, help })
+const lasting = (help: string): Flag => ({ kind: 'duration', default: '24h0m0s', help })
+
+/** Flags that kubeadm knows, and that have no effect here. */
+const unmodelled = (names: string): Flags =>
+  Object.fromEntries(names.split(' ').map((name) => [name, { ...text(''), alone: '', notModelled: 'yes' }]))
+
+const IGNORING: Flags = { 'ignore-preflight-errors': list('Checks whose errors are told as warnings; "all" for all.') }
+
+const CERTIFICATE_KEY: Flags = { 'certificate-key': text("With this key the control plane's certificates are read.") }
+
+const UPLOADING: Flags = {
+  ...CERTIFICATE_KEY,
+  'upload-certs': on("Keep the control plane's certificates in the cluster, for its further machines."),
+}
+
+const INIT: Subcommand = {
+  flags: {
+    ...IGNORING,
+    ...UPLOADING,
+    ...unmodelled(
+      'apiserver-bind-port apiserver-cert-extra-sans cert-dir config cri-socket dry-run feature-gates image-repository kubernetes-version node-name patches service-cidr service-dns-domain skip-certificate-key-print skip-phases skip-token-print',
+    ),
+    'apiserver-advertise-address': text('Where the API server is found.'),
+    'control-plane-endpoint': text('A name or address for the control plane that stays.'),
+    'pod-network-cidr': text('From which range Pods get their addresses.'),
+    token: text('The first token with which machines join.'),
+    'token-ttl': lasting('How long that token counts.'),
+  },
+  steps: INIT_STEPS,
+}
+
+const JOIN: Subcommand = {
+  flags: {
+    ...IGNORING,
+    ...CERTIFICATE_KEY,
+    'control-plane': on('Become a machine of the control plane.'),
+    ...unmodelled(
+      'apiserver-advertise-address apiserver-bind-port config cri-socket discovery-file dry-run node-name patches skip-phases',
+    ),
+    'discovery-token': text('With this token the cluster is recognised.'),
+    'discovery-token-ca-cert-hash': list("What the cluster's authority must be: sha256:…"),
+    'discovery-token-unsafe-skip-ca-verification': on('Believe any authority.'),
+    'tls-bootstrap-token': text('With this token the machine is recognised.'),
+    token: text('For both.'),
+  },
+  steps: JOIN_STEPS,
+}
+
+const UPGRADING =
+  'allow-experimental-upgrades allow-release-candidate-upgrades config etcd-upgrade kubeconfig print-config'
+
+const pulling = (at: number): readonly Step[] => [
+  (desk) => pullImage(desk, imagesFor(ownVersion(desk))[at]!),
+  (desk) => ({ out: `[config/images] Pulled ${imagesFor(ownVersion(desk))[at]}\n` }),
+]
+
+/** `-o short` is asked for by scripts. */
+const version: Step = (desk) => {
+  const own = ownVersion(desk)
+  if (desk.flags.text('output') === 'short') return { out: `${own}\n` }
+  const fields = `Major:"1", Minor:"${minorOf(own)}", EmulationMajor:"", EmulationMinor:"", MinCompatibilityMajor:"", MinCompatibilityMinor:"", GitVersion:"${own}"`
+  const build = 'GitTreeState:"clean", BuildDate:"2026-01-01T00:00:00Z", GoVersion:"go1.26.8", Compiler:"gc"'
+  return { out: `kubeadm version: &version.Info{${fields}, ${build}, Platform:"linux/amd64"}\n` }
+}
+
+const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
+  init: INIT,
+  'init phase upload-certs': { flags: UPLOADING, steps: [keyMakesSense, needsAdmin, uploadingCertificates] },
+  join: JOIN,
+  'token create': {
+    flags: {
+      ...CERTIFICATE_KEY,
+      description: text('What it is for.'),
+      groups: list('To which groups its bearer belongs.', `[${JOINING}]`),
+      'print-join-command': on('Print the whole line with which a machine joins.'),
+      ttl: lasting('How long it counts; 0 for ever.'),
+      usages: list('What it may be used for.', '[signing,authentication]'),
+    },
+    steps: TOKEN_STEPS.create,
+  },
+  'token delete': { flags: {}, steps: TOKEN_STEPS.delete },
+  'token generate': { flags: {}, steps: TOKEN_STEPS.generate },
+  'token list': { flags: {}, steps: TOKEN_STEPS.list },
+  'certs check-expiration': { flags: {}, steps: CHECK_STEPS },
+  'certs renew': { flags: {}, steps: RENEW_STEPS },
+  'images list': { flags: {}, steps: [(desk) => ({ out: `${imagesFor(ownVersion(desk)).join('\n')}\n` })] },
+  'images pull': { flags: {}, steps: Array.from({ length: IMAGE_COUNT }, (_, at) => pulling(at)).flat() },
+  reset: { flags: { force: { ...on('Do not ask.'), short: 'f' } }, steps: RESET_STEPS },
+  'upgrade plan': { flags: { ...IGNORING, ...unmodelled(UPGRADING) }, steps: PLAN_STEPS },
+  'upgrade apply': {
+    flags: {
+      ...IGNORING,
+      ...unmodelled(`${UPGRADING} dry-run certificate-renewal patches skip-phases`),
+      force: { ...on('Even though something speaks against it.'), short: 'f' },
+      yes: { ...on('Do not ask.'), short: 'y' },
+    },
+    steps: APPLY_STEPS,
+  },
+  'upgrade node': {
+    flags: { ...IGNORING, ...unmodelled(`${UPGRADING} dry-run certificate-renewal patches skip-phases`) },
+    steps: NODE_STEPS,
+  },
+  version: { flags: { output: { ...text('short: nothing but the version.'), short: 'o' } }, steps: [version] },
+}
+
+const UNMODELLED = /^(kubeconfig|completion|config|certs|help)$/
+
+const refusing = (why: string): Command => atOnce(() => ({ err: errorText(why), code: 1 }))
+
+/** The longest beginning of the line that is a subcommand. */
+function findSubcommand(words: readonly string[]): readonly [name: string, rest: readonly string[]] | undefined {
+  if (words[0] === 'config' && words[1] === 'images') return findSubcommand(words.slice(1))
+  const nameOf = (length: number): string => words.slice(0, length).join(' ')
+  const length = [3, 2, 1].find((count) => count <= words.length && Object.hasOwn(SUBCOMMANDS, nameOf(count)))
+  return length === undefined ? undefined : [nameOf(length), words.slice(length)]
+}
+
+function commandFor(host: ProgramHost, words: readonly string[]): Command {
+  const found = findSubcommand(words)
+  if (!found && UNMODELLED.test(words[0] ?? '')) return refusing(`kubefold does not model kubeadm ${words.join(' ')}`)
+  if (!found) return refusing(`unknown command "${words[0] ?? ''}" for "kubeadm"`)
+  const [name, rest] = found
+  const { flags, steps } = SUBCOMMANDS[name]!
+  const line = parseFlags(flags, rest)
+  if ('problem' in line) return refusing(line.problem)
+  const ignored = line.given.find((flag) => flags[flag]?.notModelled)
+  if (ignored) return refusing(`kubefold does not model --${ignored} of kubeadm ${name}`)
+  if (line.args[0] === 'phase') return refusing('kubefold does not model single phases of kubeadm')
+  return workflow(host, steps, { flags: line.values, words: line.args }) as Command
+}
+
+export const kubeadm = (host: ProgramHost): Command => ({
+  run: (state, input, command) => commandFor(host, command.argv.slice(1)).run(state, input, command),
+})

@@ -1,0 +1,90 @@
+/**
+ * A volume that a pod asks for by a claim: the claim says which volume it was given, and that one says what it is on the machine. To the
+ * containers it is then like any other.
+ *
+ * Upstream: pkg/kubelet/volumemanager/populator (createVolumeSpec), pkg/volume/local, pkg/volume/csi
+ * Left out: a volume's own node affinity, which the scheduler heeds; that a pod complains when its volume does not come for two minutes; volumes
+ * of drivers that need no attaching.
+ */
+import { keyFor } from '../../api/object.ts'
+import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../api/types.generated.ts'
+import { attachmentName, DISK_DRIVER, directoryOf, volumeNameOn } from '../../controllers/csi/disks.ts'
+import { noFiles, textFile } from '../../images/file-tree.ts'
+import { deleteSorted, getSorted, setSorted, visitSorted } from '../../std/sorted.ts'
+import type { Turn } from '../turn.ts'
+import type { MissingReference } from './environment.ts'
+import { isOnHost } from './host-path.ts'
+
+/** What a volume's own specification says besides what it is. */
+const ABOUT_A_VOLUME: ReadonlySet<string> = new Set([
+  'capacity',
+  'accessModes',
+  'claimRef',
+  'persistentVolumeReclaimPolicy',
+  'storageClassName',
+  'mountOptions',
+  'volumeMode',
+  'nodeAffinity',
+  'volumeAttributesClassName',
+])
+
+/** What is behind a claim, or why nobody can say yet. */
+function volumeBehind(turn: Turn, namespace: string | undefined, name: string): PersistentVolume | string {
+  const claim = turn.at.view.get<PersistentVolumeClaim>('persistentvolumeclaims', keyFor(namespace, name))
+  if (!claim) return `failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`
+  const volume = turn.at.view.get<PersistentVolume>('persistentvolumes', claim.spec.volumeName ?? '')
+  return claim.status?.phase === 'Bound' && volume ? volume : 'PVC is not bound'
+}
+
+type Driven = NonNullable<PersistentVolume['spec']['csi']>
+
+/** What is on a disk comes with it: from the machine that had it last. */
+function stage(turn: Turn, directory: string, attachment: string): void {
+  const data = `${directory}/vol_data.json`
+  const text = JSON.stringify({ attachmentID: attachment })
+  if (getSorted(turn.machine.files, data)?.text === text) return
+  const others = turn.at.outside?.().filesElsewhere(turn.machine.name, data) ?? noFiles
+  const known = getSorted(others, data) ? others : turn.machine.files
+  let { files } = turn.machine
+  visitSorted(turn.machine.files, (_, path) => void (path.startsWith(directory) && (files = deleteSorted(files, path))))
+  visitSorted(known, (node, path) => void (path.startsWith(directory) && (files = setSorted(files, path, node))))
+  files = setSorted(files, data, textFile(text, 0o644, turn.at.now))
+  turn.machine = { ...turn.machine, files }
+}
+
+/** Mounted where every pod of the machine finds it, as soon as the Node says that it is attached. */
+function diskOf(turn: Turn, name: string, csi: Driven): Volume | MissingReference {
+  const node = turn.machine.name
+  const drivers = turn.at.view.get<CSINode>('csinodes.storage.k8s.io', node)?.spec.drivers ?? []
+  if (!drivers.some((driver) => driver.name === csi.driver)) {
+    if (turn.machine.isStandIn && csi.driver !== DISK_DRIVER) return { name, emptyDir: {} }
+    const why = `driver name ${csi.driver} not found in the list of registered CSI drivers`
+    return { problem: `MountVolume.MountDevice failed for volume "${name}" : kubernetes.io/csi: ${why}` }
+  }
+  const attached = turn.at.view.get<Node>('nodes', node)?.status?.volumesAttached ?? []
+  if (!attached.some((one) => one.name === volumeNameOn(csi))) return { problem: '' }
+  const directory = directoryOf(csi)
+  const id = attachmentName(csi.volumeHandle, csi.driver, node)
+  const attachment = turn.at.outside?.().look().get('volumeattachments.storage.k8s.io', id)
+  stage(turn, directory, attachment?.metadata.uid ?? id)
+  return { name, hostPath: { path: `${directory}/globalmount` } }
+}
+
+/** The volume as it would be if the pod had named what is behind its claim, or what the pod's Event says. */
+export function behindClaim(turn: Turn, { metadata }: Pod, volume: Volume, claim: string): Volume | MissingReference {
+  const found = volumeBehind(turn, metadata.namespace, claim)
+  if (typeof found === 'string') {
+    const lists = `unmounted volumes=[${volume.name}], unattached volumes=[], failed to process volumes=[${volume.name}]`
+    return {
+      problem: `Unable to attach or mount volumes: ${lists}: error processing PVC ${metadata.namespace}/${claim}: ${found}`,
+    }
+  }
+  const { name } = found.metadata
+  const { local, csi, ...rest } = found.spec
+  if (csi) return diskOf(turn, name, csi)
+  if (!local)
+    return { name, ...Object.fromEntries(Object.entries(rest).filter(([field]) => !ABOUT_A_VOLUME.has(field))) }
+  if (turn.machine.isStandIn || isOnHost(turn, local.path)) return { name, hostPath: { path: local.path } }
+  const problem = `MountVolume.NewMounter initialization failed for volume "${name}" : path "${local.path}" does not exist`
+  return { problem }
+}

@@ -1,0 +1,73 @@
+/**
+ * What can be wrong before a container is made: references of its environment that lead nowhere, and a user it must not run as.
+ *
+ * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,security_context}.go
+ */
+import type { Container } from '../../api/types.generated.ts'
+import { standInOf } from '../../images/catalogue.ts'
+import type { ImageOnDisk } from '../runtime/image-store.ts'
+import { readySandbox } from '../runtime/runtime.ts'
+import type { Turn } from '../turn.ts'
+import { containerEnvironment, expand, hasReferences, isMissing, variablesOf } from './environment.ts'
+import { seldom } from './late.ts'
+import type { Failure, PodRecord } from './pod-record.ts'
+import { servicesAround } from './service-environment.ts'
+import { contextFor } from './volume-content.ts'
+
+const configError = (message: string): Failure => ({ reason: 'CreateContainerConfigError', message })
+
+export function configurationProblem(
+  turn: Turn,
+  record: PodRecord,
+  container: Container,
+  image: ImageOnDisk,
+): Failure | undefined {
+  if (hasReferences(container) || container.volumeMounts?.some(({ subPathExpr }) => subPathExpr)) {
+    const context = contextFor(turn, record.pod, readySandbox(record.runtime)?.ip ?? '')
+    const environment = containerEnvironment(turn, container, context)
+    if (isMissing(environment)) return configError(environment.problem)
+    const inheritance = { own: [...environment], services: servicesAround(turn, record.pod) }
+    const misplaced = subPathProblem(container, variablesOf(inheritance))
+    if (misplaced) return configError(misplaced)
+  }
+  const problem = userProblem(turn, record, container, image)
+  return problem === undefined ? profileProblem(turn, record, container) : configError(problem)
+}
+
+function profileProblem(turn: Turn, { pod }: PodRecord, { securityContext }: Container): Failure | undefined {
+  const profile = securityContext?.seccompProfile ?? pod.spec.securityContext?.seccompProfile
+  return profile?.localhostProfile ? seldom().missingProfile(turn, profile.localhostProfile) : undefined
+}
+
+/** A path that is put together from variables is known only now. */
+function subPathProblem({ volumeMounts = [] }: Container, variables: ReadonlyMap<string, string>): string | undefined {
+  for (const { subPathExpr } of volumeMounts) {
+    const path = subPathExpr ? expand(subPathExpr, variables) : ''
+    if (path.startsWith('/')) return `error SubPath \`${path}\` must not be an absolute path`
+    if (path.split('/').includes('..')) return `unable to provision SubPath \`${path}\`: must not contain '..'`
+  }
+  return undefined
+}
+
+/** With stand-ins, only the users of the modelled Docker Official Images are trusted. */
+function isUserKnown({ machine }: Turn, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
+  const settings = machine.imageSettings
+  if (standInOf(settings, pod, container)) return false
+  return settings?.unknownImages !== 'stand-in' || image.repository.includes('/library/')
+}
+
+const DIGITS = /^\d+$/
+
+function userProblem(turn: Turn, record: PodRecord, container: Container, image: ImageOnDisk): string | undefined {
+  const { metadata, spec } = record.pod
+  const mustNotBeRoot = container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot
+  if (!mustNotBeRoot) return undefined
+  const whose = `(pod: "${metadata.name}_${metadata.namespace}(${metadata.uid})", container: ${container.name})`
+  const asked = container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser
+  if (asked !== undefined) return asked === 0 ? `container's runAsUser breaks non-root policy ${whose}` : undefined
+  if (!isUserKnown(turn, record, container, image)) return undefined
+  const user = (image.content.user ?? '').split(':', 1)[0]!
+  if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${whose}`
+  if (DIGITS.test(user)) return undefined
+  return `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${whose}`
+}

@@ -1,0 +1,164 @@
+/**
+ * The file tree of one container: its own layer over its image's files, the volumes where the spec mounts them, and the files that
+ * the kubelet writes for every pod. After a process has run, what it changed goes back to where it belongs.
+ *
+ * Left out: /sys but for the limits, devices other than the usual ones, mount propagation.
+ */
+import type { Container, VolumeMount } from '../../api/types.generated.ts'
+import {
+  directory,
+  type FileNode,
+  type Files,
+  type FileTree,
+  fileTree,
+  type Mount,
+  noFiles,
+  normalPath,
+  textFile,
+} from '../../images/file-tree.ts'
+import { imageFiles } from '../../images/registry/image-files.ts'
+import { getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
+import type { Millis } from '../../std/time.ts'
+import { imageOf } from '../runtime/image-store.ts'
+import { type ContainerRecord, readySandbox } from '../runtime/runtime.ts'
+import { HOST } from '../slice.ts'
+import type { Turn } from '../turn.ts'
+import { controlGroupMount } from './control-group.ts'
+import { isMissing } from './environment.ts'
+import { heldPart, isPart } from './held-parts.ts'
+import { hostnameOf, hostsFile, resolverFile } from './host-names.ts'
+import { host, seldom, unclaimed } from './late.ts'
+import { inMemory, isRendered, isServiceAccountVolume, renderVolume } from './mount-volumes.ts'
+import type { PodRecord } from './pod-record.ts'
+
+const single = (at: string, text: string): Mount => ({
+  at,
+  files: setSorted(noFiles, '', textFile(text)),
+  readOnly: false,
+  fileSystem: 'ext4',
+  source: '',
+  single: true,
+})
+
+interface Source {
+  readonly name: string
+  readonly files: Files
+  readonly fileSystem: string
+  /** Whatever the mount says: nobody writes into a ConfigMap from inside. */
+  readonly readOnly?: boolean
+}
+
+/** Where the files of a volume are kept: with the pod, or on the machine. */
+function sourceOf(turn: Turn, record: PodRecord, { name, ...mount }: VolumeMount, id: string): Source | undefined {
+  const named = record.pod.spec.volumes?.find((candidate) => candidate.name === name)
+  const volume = named && unclaimed(turn, record.pod, named)
+  if (!volume || isMissing(volume)) return undefined
+  if (volume.image)
+    return { name: '', files: seldom().filesOfImage(turn, volume.image), fileSystem: 'overlay', readOnly: true }
+  if (volume.hostPath)
+    return {
+      name: `host ${normalPath(volume.hostPath.path)}`,
+      files: seldom().hostFiles(turn, volume.hostPath.path),
+      fileSystem: 'ext4',
+    }
+  const files =
+    (isPart(mount) ? record.volumes[heldPart(name, id)] : undefined) ??
+    record.volumes[name] ??
+    (isServiceAccountVolume(volume) ? renderVolume(turn, record, volume) : undefined)
+  return {
+    name: `volume ${name}`,
+    files: files ?? noFiles,
+    fileSystem: inMemory(volume) ? 'tmpfs' : 'ext4',
+    readOnly: isRendered(volume),
+  }
+}
+
+function volumeMounts(
+  turn: Turn,
+  record: PodRecord,
+  container: Container,
+  id: string,
+  variables: ReadonlyMap<string, string>,
+): Mount[] {
+  const mounts: Mount[] = []
+  for (const mount of container.volumeMounts ?? []) {
+    const source = sourceOf(turn, record, mount, id)
+    if (!source) continue
+    const whole = { files: source.files, real: '' }
+    const { files, real } =
+      mount.subPath || mount.subPathExpr ? seldom().partOfVolume(source.files, mount, variables) : whole
+    const at = normalPath(mount.mountPath)
+    const withRoot = files.size === 0 ? setSorted(noFiles, '', madeLike(source.files, turn.at.now)) : files
+    mounts.push({
+      at,
+      files: withRoot,
+      readOnly: source.readOnly || (mount.readOnly ?? false),
+      fileSystem: source.fileSystem,
+      source: `${source.name}\n${real}`,
+    })
+  }
+  return mounts
+}
+
+/** A subPath that does not exist is made with the rights of its volume. */
+const madeLike = (files: Files, now: Millis): FileNode => ({ ...(getSorted(files, '') ?? directory()), modified: now })
+
+export interface ContainerTree {
+  readonly tree: FileTree
+  /** As they are kept; a subPath that is made for this container is not among them yet. */
+  readonly before: readonly Files[]
+}
+
+const isMade = ({ source, files }: Mount): boolean => files.size === 1 && /^volume [^\n]*\n./.test(source)
+
+export const makesSubPaths = ({ volumeMounts: mounts = [] }: Container): boolean =>
+  mounts.some(({ subPath, subPathExpr }) => subPath || subPathExpr)
+
+export const sysctlPath = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`
+
+/** The file for a container's last words is there for whoever it runs as. */
+const withLastWords = (files: Files, path = ''): Files =>
+  path === '' || hasSorted(files, path) ? files : setSorted(files, path, textFile('', 0o666))
+
+export function containerTree(
+  turn: Turn,
+  record: PodRecord,
+  container: Container,
+  running: ContainerRecord,
+  variables: ReadonlyMap<string, string>,
+): ContainerTree {
+  const { pod } = record
+  const { machine } = turn
+  if (record.pod.metadata.uid === HOST) return host().treeOfHost(turn)
+  const ip = readySandbox(record.runtime)?.ip || machine.identity.address
+  const image = imageOf(machine.images, running.imageDigest)
+  const root: Mount = {
+    at: '',
+    files: withLastWords(record.layers[running.id] ?? imageFiles(image?.content), container.terminationMessagePath),
+    readOnly: container.securityContext?.readOnlyRootFilesystem ?? false,
+    fileSystem: 'overlay',
+    source: `layer ${running.id}`,
+  }
+  const mounts: Mount[] = [
+    root,
+    single('/etc/hosts', hostsFile(pod, ip, machine.name, machine.identity)),
+    single('/etc/hostname', `${hostnameOf(pod, machine.name)}\n`),
+    single('/etc/resolv.conf', resolverFile(pod, machine.identity)),
+    ...(pod.spec.securityContext?.sysctls ?? []).map(({ name, value }) => single(sysctlPath(name), `${value}\n`)),
+    controlGroupMount(record, container),
+    ...volumeMounts(turn, record, container, running.id, variables),
+  ]
+  return {
+    tree: fileTree(mounts, () => turn.at.now, running),
+    before: mounts.map((mount) => (isMade(mount) ? noFiles : mount.files)),
+  }
+}
+
+/** Puts back what a process changed. */
+export function keepFiles(turn: Turn, record: PodRecord, { tree, before }: ContainerTree): PodRecord {
+  let next = record
+  tree.mounts.forEach((mount, i) => {
+    if (mount.files !== before[i] && mount.source !== '') next = seldom().keepMount(turn, next, mount)
+  })
+  return next
+}

@@ -1,0 +1,410 @@
+/**
+ * Containers and the processes in them: made, started, given what happens to them, signalled, ended. Everything a program
+ * does to the world passes here: what it prints, the files it changes, when it wants to go on, and how it ends.
+ *
+ * Upstream: containerd, runc (texts of 2.4 and 1.1)
+ * Left out: process ids, namespaces other than the network's, control groups except the limit of memory.
+ */
+
+import { amountOf } from '../../api/quantity-units.ts'
+import type { Container, ContainerStatus } from '../../api/types.generated.ts'
+import { programNamed, standInOf } from '../../images/catalogue.ts'
+import type { FileTree } from '../../images/file-tree.ts'
+import {
+  type Program,
+  type ProgramHost,
+  type ProgramInput,
+  type ProgramOutput,
+  SIGNAL_NUMBERS,
+  type SignalName,
+} from '../../images/program.ts'
+import type { ImageContent } from '../../images/registry/image-content.ts'
+import { isAsked } from '../../images/web-server.ts'
+import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/own-names.ts'
+import { hexId } from '../../std/hex-id.ts'
+import { isMissingPart } from '../../std/part.ts'
+import { forgetful } from '../../std/remembered.ts'
+import type { Millis } from '../../std/time.ts'
+import type { ImageOnDisk } from '../runtime/image-store.ts'
+import { type Inheritance, isStandIn, type Process, printed, withTime } from '../runtime/process.ts'
+import {
+  type ContainerRecord,
+  containerById,
+  latestContainer,
+  type Processes,
+  processById,
+  withContainer,
+  withProcess,
+} from '../runtime/runtime.ts'
+import { at, record as recordEvent, type Turn } from '../turn.ts'
+import { goOnAfterStopping } from './after-stopping.ts'
+import { makesSubPaths } from './container-files.ts'
+import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
+import { userOf } from './container-user.ts'
+import { answerFor } from './local-request.ts'
+import { type PodRecord, withEntry } from './pod-record.ts'
+import { wake, willBeNoticed } from './pod-worker.ts'
+import { wakeProbes } from './probes.ts'
+import {
+  argumentsOf,
+  type ContainerContext,
+  contextOf,
+  hostnameIn,
+  inheritanceOf,
+  keepChanges,
+  processOf,
+  programFor,
+  treeOf,
+} from './process-context.ts'
+import { processFinished } from './process-finished.ts'
+import { terminationMessage } from './termination-message.ts'
+
+/** Of a container the runtime knows nothing of any more. Who was made to begin anew has been counted already. */
+const attemptAfter = (known: ContainerStatus | undefined): number =>
+  (known?.restartCount ?? 0) + (known?.containerID && known.state?.waiting?.reason !== RESTARTING_ALL ? 1 : 0)
+
+export function newContainer(turn: Turn, record: PodRecord, container: Container, image: ImageOnDisk): ContainerRecord {
+  const { pod } = record
+  const before = latestContainer(record.runtime, container.name)
+  const known = statusOfContainer(record.status, container.name)
+  const attempt = before ? before.attempt + 1 : attemptAfter(known)
+  const { uid, gid, groups } = userOf(pod, container, image.content)
+  const standIn = standInOf(turn.machine.imageSettings, pod, container)
+  return {
+    id:
+      attempt === 0
+        ? firstContainerId(pod.metadata.uid, container.name)
+        : hexId(turn.at.draw, 'container', pod.metadata.uid, container.name, attempt, turn.at.now),
+    name: container.name,
+    kind: kindOf(pod, container.name),
+    attempt,
+    state: 'created',
+    image: container.image ?? '',
+    imageName: image.names[0]!,
+    imageDigest: image.imageId,
+    stopSignal: image.content.stopSignal ?? 'SIGTERM',
+    createdAt: turn.at.now,
+    startedAt: -1,
+    finishedAt: -1,
+    exitCode: 0,
+    reason: '',
+    message: '',
+    uid,
+    gid,
+    groups,
+    ...(standIn && { standIn }),
+  }
+}
+
+/** What runc would say about the command or the directory; undefined: it starts. */
+export function startProblem(context: ContainerContext): string | undefined {
+  const { workingDir } = context.container
+  const directory = workingDir && treeOf(context).stat(workingDir)
+  if (directory && directory.kind !== 'directory')
+    return `error during container init: mkdir ${workingDir}: not a directory`
+  const found = programFor(context, argumentsOf(context), 'main')
+  return 'problem' in found ? found.problem : undefined
+}
+
+const FIRST: Process['purpose'] = { is: 'main' }
+
+const isMounted = ({ volumeMounts }: Container, below: string | undefined): boolean =>
+  below !== undefined && volumeMounts?.some(({ mountPath }) => mountPath.startsWith(below)) === true
+
+/** The container of this context, which has just been made, begins to run. */
+export function startProcess(context: ContainerContext): PodRecord {
+  const { turn, record, container, running: made } = context
+  if (container.workingDir && !treeOf(context).stat(container.workingDir))
+    makeDirectories(treeOf(context), container.workingDir)
+  // Looking at its files makes what is missing of them, for everybody who has the volume.
+  if (makesSubPaths(container)) treeOf(context).stat('')
+  const first = { ...processOf(context, argumentsOf(context), made.id, FIRST), inheritance: inheritanceOf(context) }
+  const { beginning, readsBelow } = programNamed(first.program)
+  const isConfined = made.uid !== 0 || container.securityContext?.readOnlyRootFilesystem
+  const isOwn = isConfined || isAsked(first.argv) || isMounted(container, readsBelow)
+  if (beginning && !isOwn && isFree(record, beginning[1].listens))
+    return keepChanges(context, remembering(context, applied(turn, begun(context), first, ...beginning, false)))
+  const waiting = { ...begun(context), processes: withProcess(record.processes, first) }
+  return give(turn, keepChanges(context, waiting), made.id, { type: 'start' })
+}
+
+function begun({ turn, record, running: made }: ContainerContext, processes = record.processes): PodRecord {
+  const running: ContainerRecord = { ...made, state: 'running', startedAt: turn.at.now }
+  return { ...record, runtime: withContainer(record.runtime, running), processes }
+}
+
+/** The first process of the last container of a template, and what it began with. */
+interface Birth {
+  readonly first: Process
+  readonly content: ImageContent
+  readonly inheritance: Inheritance
+}
+
+const lastBirths = forgetful<Container, Birth>()
+
+/** A container whose program and surroundings are not its own begins as others of its template will. */
+function remembering({ container, content, running }: ContainerContext, record: PodRecord): PodRecord {
+  const first = processById(record.processes, running.id)!
+  const { inheritance, environment } = first
+  if (inheritance && environment.length === 0 && !container.workingDir && !makesSubPaths(container))
+    lastBirths.set(container, { first, content, inheritance })
+  return record
+}
+
+/** The container begins like the last one of its template; undefined if there is none, or something is different. */
+export function startLikeLast(context: ContainerContext): PodRecord | undefined {
+  const { turn, record, container, content, running } = context
+  const last = running.standIn ? undefined : lastBirths.get(container)
+  if (last?.content !== content || last.inheritance !== inheritanceOf(context)) return undefined
+  if (!isFree(record, last.first.ports)) return undefined
+  const { id } = running
+  const first = { ...last.first, id, container: id, output: withTime(last.first.output, turn.at.now) }
+  return wakeProbes(turn, begun(context, withProcess(record.processes, first)))
+}
+
+/** A stand-in's ports are guesses, so they never keep a modelled server from binding. */
+const isBound = ({ processes }: PodRecord, port: number): boolean =>
+  processes.some((other) => other.ports.includes(port) && !isStandIn(other))
+
+const isFree = (record: PodRecord, ports: readonly number[] = []): boolean =>
+  !ports.some((port) => isBound(record, port))
+
+function makeDirectories(tree: FileTree, path: string): void {
+  const parts = path.split('/').slice(1)
+  parts.forEach((_part, i) => {
+    const partial = `/${parts.slice(0, i + 1).join('/')}`
+    if (!tree.stat(partial)) tree.makeDirectory(partial)
+  })
+}
+
+/** Something happens to a process; what it answers to a request is kept for the asker. */
+export interface Given {
+  readonly record: PodRecord
+  readonly output: ProgramOutput
+  /** Whether asking again without anything happening between would give the same. */
+  readonly steady: boolean
+}
+
+export const give = (turn: Turn, record: PodRecord, id: string, input: ProgramInput): PodRecord =>
+  giveAsking(turn, record, id, input).record
+
+const NO_OUTPUT_AT_ALL: ProgramOutput = {}
+
+export function giveAsking(turn: Turn, record: PodRecord, id: string, input: ProgramInput): Given {
+  const instance = processById(record.processes, id)
+  const running = instance && containerById(record.runtime, instance.container)
+  const container = running && containerNamed(record.pod, running.name)
+  const dead = { record, output: NO_OUTPUT_AT_ALL, steady: true }
+  if (!instance || !running || !container || instance.exiting !== undefined || running.state !== 'running') return dead
+  let askedTime = false
+  let current = record
+  let firstSaid = ''
+  const context = contextOf(turn, record, container, running)
+  const host: ProgramHost = {
+    argv: instance.argv,
+    environment: instance.environment,
+    workingDirectory: instance.workingDirectory,
+    user: { uid: running.uid, gid: running.gid, groups: running.groups },
+    hostname: hostnameIn(context),
+    files: () => treeOf(context),
+    now: () => {
+      askedTime = true
+      return turn.at.now
+    },
+    draw: turn.at.draw,
+    isFirst: instance.purpose.is === 'main',
+    hasInput: instance.purpose.is === 'main' ? container.stdin === true : instance.purpose.is === 'session',
+    isAtTerminal:
+      instance.purpose.is === 'main'
+        ? container.tty === true
+        : instance.purpose.is === 'session' && instance.purpose.terminal === true,
+    writeToFirst: (text) => {
+      firstSaid += text
+    },
+    fetch: (name, port, request) => {
+      const [next, answer] = answerFor(turn, current, name, port, request)
+      current = next
+      return answer
+    },
+    ask: (nameserver, query) =>
+      turn.at.outside?.().resolve({ machine: turn.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
+    executable: (path) => imageProgram(context.content, path),
+    isListening: (port) => isBound(record, port),
+    kernel: () => ({ turn, pod: current, container, running }),
+  }
+  const [state, output] = step(instance, input, host)
+  let next = keepChanges(context, applied(turn, current, instance, state, kept(instance, input, output), askedTime))
+  if (firstSaid) next = writeToFirst(turn, next, running.id, firstSaid)
+  return { record: next, output, steady: !askedTime && state === instance.state }
+}
+
+/** A request that a program cannot make sense of is its sender's fault: it is told so, and the program goes on. */
+function step({ program, state }: Process, input: ProgramInput, host: ProgramHost): readonly [unknown, ProgramOutput] {
+  try {
+    return programNamed(program).run(state, input, host)
+  } catch (fault) {
+    if (input.type !== 'http' || !(fault instanceof Error) || isMissingPart(fault)) throw fault
+    return [state, { response: { code: 500, headers: [], body: `kubefold: ${fault.message}\n` } }]
+  }
+}
+
+function writeToFirst(turn: Turn, record: PodRecord, id: string, text: string): PodRecord {
+  const first = processById(record.processes, id)
+  if (!first) return record
+  const said = { ...first, output: printed(first.output, turn.at.now, 'stdout', text) }
+  return { ...record, processes: withProcess(record.processes, said) }
+}
+
+/** What a process waited for before it still waits for, unless that has just come. */
+const kept = (instance: Process, input: ProgramInput, output: ProgramOutput): ProgramOutput =>
+  output.wakeAt === undefined && instance.wakeAt !== undefined && input.type !== 'woke'
+    ? { ...output, wakeAt: instance.wakeAt }
+    : output
+
+const DYING: Millis = 20
+
+function asleep({ wakeAt: _woken, ...instance }: Process): Process {
+  return instance
+}
+
+/** The process after it has handled an input: its state, what it printed, and what it waits for. */
+function applied(
+  turn: Turn,
+  record: PodRecord,
+  instance: Process,
+  state: unknown,
+  output: ProgramOutput,
+  askedTime: boolean,
+): PodRecord {
+  const killed = output.memory !== undefined && overLimit(record, instance, output.memory)
+  const silent =
+    !output.stdout && !output.stderr && !output.printed && output.listens === undefined && output.memory === undefined
+  if (silent && state === instance.state && output.exit === undefined && output.wakeAt === instance.wakeAt)
+    return record
+  const { now } = turn.at
+  let said = killed ? instance.output : printed(instance.output, now, 'stdout', output.stdout)
+  if (!killed) said = printed(said, now, 'stderr', output.stderr)
+  for (const { stream, text } of output.printed ?? []) said = printed(said, now, stream, text)
+  let next: Process = {
+    ...(instance.wakeAt === undefined ? instance : asleep(instance)),
+    state,
+    output: said,
+    ports: output.listens ?? instance.ports,
+    memory: output.memory ?? instance.memory,
+  }
+  if (output.milliCpu !== undefined) next = { ...next, milliCpu: output.milliCpu }
+  if (output.unmetNeed !== undefined) next = { ...next, unmetNeed: output.unmetNeed }
+  if (output.unmetNeed && output.unmetNeed !== instance.unmetNeed)
+    reportUnmetNeed(turn, record, instance, output.unmetNeed)
+  if (askedTime) next = { ...next, askedTime }
+  const exit = killed ? 137 : output.exit
+  const wakeAt = exit === undefined ? output.wakeAt : now + DYING
+  if (exit !== undefined) next = { ...next, exiting: exit, ...(killed && { killedBy: 'OOM' as const }) }
+  if (wakeAt !== undefined) next = { ...next, wakeAt }
+  if (wakeAt !== undefined && wakeAt !== instance.wakeAt) {
+    at(turn, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
+  }
+  const changed = { ...record, processes: withProcess(record.processes, next) }
+  return instance.purpose.is === 'probe' ? changed : wakeProbes(turn, changed)
+}
+
+/** The kernel ends a process that takes more memory than its container may have. */
+function overLimit(record: PodRecord, instance: Process, memory: number): boolean {
+  const name = containerById(record.runtime, instance.container)?.name
+  const limit = name && containerNamed(record.pod, name)?.resources?.limits?.memory
+  const most = limit ? amountOf(limit as string) : 0
+  return most > 0 && memory > most
+}
+
+/** An executable that the image brings, for a shell that runs it. */
+const imageProgram = ({ executables }: ImageContent, path: string): Program | undefined => {
+  const own = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
+  return own && programNamed(own.program)
+}
+
+/** The Pod's status is computed again when a stand-in gains or loses a dependency. */
+function resumeProcess(turn: Turn, record: PodRecord, { id, unmetNeed }: Process): PodRecord {
+  const next = give(turn, record, id, { type: 'woke' })
+  const hasChanged = !unmetNeed !== !processById(next.processes, id)?.unmetNeed
+  return hasChanged && turn.machine.kubelet.running && next.worker.phase === 'syncing' ? wake(turn, next) : next
+}
+
+function reportUnmetNeed(turn: Turn, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
+  const container = containerNamed(pod, containerById(runtime, instance.container)!.name)!
+  if (container.readinessProbe) return
+  recordEvent(
+    turn,
+    pod,
+    'Warning',
+    'Unhealthy',
+    `Container is not ready: ${unmetNeed}`,
+    fieldPathOf(pod, container.name),
+  )
+}
+
+/** The time a process waited for has come, or its end is due. */
+export function onProcessWoke(turn: Turn, record: PodRecord, id: string, when: Millis): PodRecord {
+  const instance = processById(record.processes, id)
+  if (instance?.wakeAt !== when) return record
+  if (instance.exiting === undefined) return resumeProcess(turn, record, instance)
+  const container = containerById(record.runtime, instance.container)
+  if (instance.purpose.is !== 'main') return processFinished(turn, record, instance)
+  if (container?.state !== 'running') return record
+  const reason = instance.killedBy === 'OOM' ? 'OOMKilled' : instance.exiting === 0 ? 'Completed' : 'Error'
+  return containerExited(turn, record, container, instance.exiting, reason)
+}
+
+export function signalContainer(
+  turn: Turn,
+  record: PodRecord,
+  container: ContainerRecord,
+  signal: SignalName,
+): PodRecord {
+  if (signal === 'SIGKILL') return containerExited(turn, record, container, 128 + SIGNAL_NUMBERS.SIGKILL, 'Error')
+  return give(turn, record, container.id, { type: 'signal', signal })
+}
+
+/** Of processes that have ended the logs of containers are left, for all of them or for one container's. */
+export const logsOnly = (processes: Processes, container?: string): Processes =>
+  processes.flatMap((instance) => {
+    if (container !== undefined && instance.container !== container) return instance
+    return instance.id === instance.container ? { ...instance, state: null, ports: [], memory: 0, exiting: 0 } : []
+  })
+
+export function containerExited(
+  turn: Turn,
+  record: PodRecord,
+  container: ContainerRecord,
+  exitCode: number,
+  reason: string,
+): PodRecord {
+  const message = terminationMessage(turn, record, container, exitCode)
+  const ended: ContainerRecord = { ...container, state: 'exited', finishedAt: turn.at.now, exitCode, reason, message }
+  const buried: PodRecord = {
+    ...record,
+    runtime: withContainer(record.runtime, ended),
+    processes: logsOnly(record.processes, container.id),
+    stopping: withEntry(record.stopping, container.id, undefined),
+  }
+  const noticed = willBeNoticed(turn, buried)
+  return record.stopping[container.id] ? goOnAfterStopping(turn, noticed) : noticed
+}
+
+/** Another process in a running container: a probe, a hook, a session. */
+export function execute(
+  turn: Turn,
+  record: PodRecord,
+  running: ContainerRecord,
+  id: string,
+  purpose: Process['purpose'],
+  argv: readonly string[],
+): PodRecord | { readonly problem: string } {
+  const container = containerNamed(record.pod, running.name)
+  if (!container) return { problem: 'container not found' }
+  const context = contextOf(turn, record, container, running)
+  const found = programFor(context, argv, purpose.is)
+  if ('problem' in found) return { problem: found.problem }
+  const instance = processOf(context, argv, id, purpose)
+  const begun = { ...record, processes: withProcess(record.processes, instance) }
+  return give(turn, begun, id, { type: 'start' })
+}

@@ -1,0 +1,45 @@
+/**
+ * Variables that a file in a volume holds, written by an init container before the containers that want them begin: `NAME='value'`, in
+ * single quotes, over as many lines as it takes.
+ *
+ * Upstream: pkg/kubelet/util/env, pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables)
+ */
+import type { FileKeySelector, Pod } from '../../api/types.generated.ts'
+import { fileTree, isProblem, type Mount, noFiles } from '../../images/file-tree.ts'
+import { recordOf, type Turn } from '../turn.ts'
+import type { MissingReference } from './environment.ts'
+
+const UNREADABLE: MissingReference = { problem: "couldn't parse env file" }
+
+/** A line that says nothing, or a whole value with what may stand behind it. A value before which there is a space is empty. */
+const NOTHING = /^[ \t]*(?:#[^\n]*)?(?:\n|$)/
+const QUOTED = /^[ \t]*([^=\s][^=\n]*)='([^']*)'[ \t]*(?:#[^\n]*)?(?:\n|$)/
+const SPACED = /^[ \t]*([^=\s][^=\n]*)=[ \t][^\n]*(?:\n|$)/
+
+/** The value of a name; empty if the file does not have it. */
+export function valueIn(text: string, name: string): string | MissingReference {
+  for (let rest = text; rest !== ''; ) {
+    const found = NOTHING.exec(rest) ?? QUOTED.exec(rest) ?? SPACED.exec(rest)
+    if (!found || /\s$/.test(found[1] ?? '')) return UNREADABLE
+    if (found[1] === name) return found[2] ?? ''
+    rest = rest.slice(found[0].length)
+  }
+  return ''
+}
+
+export function fromFile(
+  turn: Turn,
+  { metadata }: Pod,
+  reference: FileKeySelector,
+): string | undefined | MissingReference {
+  const { volumeName, path, key, optional } = reference
+  const files = recordOf(turn, metadata.uid)?.volumes[volumeName]
+  if (!files) return { problem: `cannot find the volume "${volumeName}" referenced by FileKeyRef` }
+  const mount: Mount = { at: '', files: files ?? noFiles, readOnly: true, fileSystem: '', source: '' }
+  const text = fileTree([mount], () => turn.at.now).read(`/${path}`)
+  const value = isProblem(text) ? UNREADABLE : valueIn(text, key)
+  if (value !== '') return value
+  if (optional) return undefined
+  const whole = `/var/lib/kubelet/pods/${metadata.uid}/volumes/kubernetes.io~empty-dir/${volumeName}/${path}`
+  return { problem: `environment variable key "${key}" not found in file "${whole}"` }
+}

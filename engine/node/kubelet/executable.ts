@@ -1,0 +1,44 @@
+/**
+ * Which program a command line runs: an executable of the image, or one of the shell's small programs. Words of runc for
+ * what cannot be run.
+ */
+import type { FileTree } from '../../images/file-tree.ts'
+import type { ImageContent } from '../../images/registry/image-content.ts'
+import { installedIn } from '../../images/registry/image-files.ts'
+
+export type Executable = { readonly program: string } | { readonly problem: string }
+
+export const PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'] as const
+
+const problem = (name: string, why: string): Executable => ({ problem: `exec: "${name}": ${why}` })
+
+/** Installed by somebody who was in the container before, or a script that the image brings. */
+const isAdded = (name: string, { shell }: ImageContent, tree: () => FileTree): boolean =>
+  Boolean(shell) && PATH.some((place) => tree().stat(`${place}/${name}`))
+
+function inPath(name: string, content: ImageContent, tree: () => FileTree): Executable {
+  for (const directory of PATH) {
+    const own = content.executables?.find(({ path }) => path === `${directory}/${name}`)
+    if (own) return { program: own.program }
+  }
+  return installedIn(content).includes(name) || isAdded(name, content, tree)
+    ? { program: 'shell' }
+    : problem(name, 'executable file not found in $PATH')
+}
+
+export function executableFor(argv: readonly string[], content: ImageContent, tree: () => FileTree): Executable {
+  const found = executableNamed(argv[0] ?? '', content, tree)
+  return 'problem' in found && content.otherwise ? { program: content.otherwise } : found
+}
+
+function executableNamed(name: string, content: ImageContent, tree: () => FileTree): Executable {
+  if (!name.includes('/')) return inPath(name, content, tree)
+  const own = content.executables?.find(({ path }) => path === name)
+  if (own) return { program: own.program }
+  const base = name.slice(name.lastIndexOf('/') + 1)
+  if (/^\/(usr\/)?s?bin\//.test(name) && installedIn(content).includes(base)) return { program: 'shell' }
+  const node = tree().stat(name)
+  if (!node) return problem(name, `stat ${name}: no such file or directory`)
+  if (node.kind === 'file' && node.mode & 0o111 && content.shell) return { program: 'shell' }
+  return problem(name, 'permission denied')
+}

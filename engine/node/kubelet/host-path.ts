@@ -1,0 +1,65 @@
+/**
+ * Directories and files of the machine itself, as a hostPath volume shows them to a pod: they are there, or are made, or hold the pod back.
+ *
+ * Upstream: pkg/volume/hostpath
+ * Left out: sockets and devices, which no machine has here.
+ */
+import type { Volume } from '../../api/types.generated.ts'
+import { ancestors, directory, type FileNode, type Files, normalPath, textFile } from '../../images/file-tree.ts'
+import { setSorted } from '../../std/sorted.ts'
+import { fileOn, filesBelow, KUBELET_CONFIG, withPart } from '../host/files.ts'
+import { after, type Turn } from '../turn.ts'
+import type { MissingReference } from './environment.ts'
+
+type HostPath = NonNullable<Volume['hostPath']>
+
+const KIND_NAMES: Readonly<Record<string, string>> = {
+  Directory: 'directory',
+  File: 'file',
+  Socket: 'socket file',
+  CharDevice: 'character device',
+  BlockDevice: 'block device',
+}
+
+const matchesType = (node: FileNode | undefined, type: string): boolean =>
+  (type === 'Directory' && node?.kind === 'directory') || (type === 'File' && node?.kind === 'file')
+
+export function hostPathProblem(turn: Turn, { path, type }: HostPath): MissingReference | undefined {
+  const kind = type && KIND_NAMES[type]
+  if (!kind || turn.machine.isStandIn || matchesType(hostNode(turn, path), type)) return undefined
+  return { problem: `hostPath type check failed: ${path} is not a ${kind}` }
+}
+
+const hostNode = ({ machine }: Turn, path: string): FileNode | undefined => fileOn(machine, normalPath(path))
+
+export const isOnHost = (turn: Turn, path: string): boolean => hostNode(turn, path) !== undefined
+
+/** What a hostPath type makes when there is nothing. */
+export function makeHostPath(turn: Turn, { path, type }: HostPath): void {
+  const plain = normalPath(path)
+  if (hostNode(turn, plain)) return
+  if (type === 'FileOrCreate' || type === 'File') putHost(turn, plain, textFile('', 0o644, turn.at.now))
+  else
+    for (const part of ancestors(plain)) if (!hostNode(turn, part)) putHost(turn, part, directory(0o755, turn.at.now))
+}
+
+const putHost = (turn: Turn, path: string, node: FileNode): void => {
+  turn.machine = { ...turn.machine, files: setSorted(turn.machine.files, path, node) }
+}
+
+/** Where a kubelet looks for pods of its own. */
+export const MANIFESTS = '/etc/kubernetes/manifests'
+
+/** What somebody on the machine goes by: its settings, and the pods in files. */
+const MINDED = ['/etc', KUBELET_CONFIG]
+
+const isWithin = (path: string, top: string): boolean => `${path}/`.startsWith(`${top}/`)
+
+/** Puts back what somebody changed below a path of the machine, and tells whoever goes by it. */
+export function keepHostFiles(turn: Turn, path: string, part: Files): void {
+  turn.machine = { ...turn.machine, files: withPart(turn.machine, path, part) }
+  if (MINDED.some((minded) => isWithin(path, minded) || isWithin(minded, path)))
+    after(turn, 0, { type: 'files/changed' })
+}
+
+export const hostFiles = ({ machine }: Turn, path: string): Files => filesBelow(machine, normalPath(path))

@@ -1,0 +1,164 @@
+/**
+ * What a process of a container finds around it: arguments, environment, directory and files, each worked out only when
+ * somebody asks, because a web server that answers a probe asks for none of them.
+ */
+import type { Container } from '../../api/types.generated.ts'
+import { programNamed } from '../../images/catalogue.ts'
+import type { FileTree } from '../../images/file-tree.ts'
+import { type ImageContent, startedWith } from '../../images/registry/image-content.ts'
+import { remembered } from '../../std/remembered.ts'
+import { imageOf } from '../runtime/image-store.ts'
+import { type Environment, type Inheritance, NO_OUTPUT, type Process } from '../runtime/process.ts'
+import { type ContainerRecord, processById, readySandbox } from '../runtime/runtime.ts'
+import type { Turn } from '../turn.ts'
+import { type ContainerTree, containerTree, keepFiles } from './container-files.ts'
+import { homeOf } from './container-user.ts'
+import { containerEnvironment, expand, isMissing, processEnvironment, variablesOf } from './environment.ts'
+import { type Executable, executableFor } from './executable.ts'
+import { hostnameOf } from './host-names.ts'
+import type { PodRecord } from './pod-record.ts'
+import { servicesAround } from './service-environment.ts'
+import { contextFor } from './volume-content.ts'
+
+export interface ContainerContext {
+  readonly turn: Turn
+  readonly record: PodRecord
+  readonly container: Container
+  readonly running: ContainerRecord
+  readonly content: ImageContent
+  /** Once somebody has asked for it, as what follows. */
+  inheritance: Inheritance | undefined
+  variables: ReadonlyMap<string, string> | undefined
+  files: ContainerTree | undefined
+}
+
+const NOTHING: ImageContent = { shell: false }
+
+const contentOf = ({ machine }: Turn, container: ContainerRecord): ImageContent =>
+  imageOf(machine.images, container.imageDigest)?.content ?? NOTHING
+
+export const contextOf = (
+  turn: Turn,
+  record: PodRecord,
+  container: Container,
+  running: ContainerRecord,
+): ContainerContext => ({
+  turn,
+  record,
+  container,
+  running,
+  content: contentOf(turn, running),
+  inheritance: undefined,
+  variables: undefined,
+  files: undefined,
+})
+
+const NO_ENVIRONMENT: Environment = []
+
+/** Most containers are born with nothing of their own: among the same Services, with the very same. */
+const ofServicesOnly = remembered(
+  (services: Inheritance['services']): Inheritance => ({ own: NO_ENVIRONMENT, services }),
+)
+
+function findInheritance({ turn, record, container, running }: ContainerContext): Inheritance {
+  const known = processById(record.processes, running.id)?.inheritance
+  if (known) return known
+  const services = servicesAround(turn, record.pod)
+  if (!container.env && !container.envFrom) return ofServicesOnly(services)
+  const podIp = readySandbox(record.runtime)?.ip || turn.machine.identity.address
+  const own = containerEnvironment(turn, container, contextFor(turn, record.pod, podIp))
+  return isMissing(own) ? ofServicesOnly(services) : { own: [...own], services }
+}
+
+/** What the spec and the Services add to the image's environment: as it was when the container began. */
+export const inheritanceOf = (context: ContainerContext): Inheritance =>
+  (context.inheritance ??= findInheritance(context))
+
+const variablesIn = (context: ContainerContext): ReadonlyMap<string, string> =>
+  (context.variables ??= variablesOf(inheritanceOf(context)))
+
+const findFiles = (context: ContainerContext): ContainerTree =>
+  containerTree(context.turn, context.record, context.container, context.running, variablesIn(context))
+
+export const treeOf = (context: ContainerContext): FileTree => (context.files ??= findFiles(context)).tree
+
+/** The record with the files that were changed through the tree. */
+export const keepChanges = ({ turn, files }: ContainerContext, record: PodRecord): PodRecord =>
+  files ? keepFiles(turn, record, files) : record
+
+export const hostnameIn = ({ record, turn }: ContainerContext): string => hostnameOf(record.pod, turn.machine.name)
+
+const environmentIn = (context: ContainerContext, isAtTerminal: boolean | undefined): Environment =>
+  processEnvironment(
+    context.content.environment ?? [],
+    hostnameIn(context),
+    variablesIn(context),
+    homeOf(context.running.uid, context.content),
+    isAtTerminal,
+  )
+
+/** Most commands name no variable, and working out all of a container's variables takes a while. */
+const mentionsVariable = (text: string): boolean => text.includes('$')
+
+const argumentsByImage = new WeakMap<ImageContent, readonly string[]>()
+
+/** What the image runs by itself: one list for all of its containers. */
+function imageArguments(content: ImageContent): readonly string[] {
+  let argv = argumentsByImage.get(content)
+  if (!argv) {
+    argv = startedWith(content, content.command ?? [])
+    argumentsByImage.set(content, argv)
+  }
+  return argv
+}
+
+/** The command line of the container's first process. */
+export function argumentsOf(context: ContainerContext): readonly string[] {
+  const { container, content } = context
+  if (!container.command && !container.args) return imageArguments(content)
+  const own = (list: readonly string[] | undefined) =>
+    list?.map((text) => (mentionsVariable(text) ? expand(text, variablesIn(context)) : text))
+  const command = own(container.command)
+  const args = own(container.args)
+  if (command) return [...command, ...(args ?? [])]
+  if (args && content.handsOver && !args[0]?.startsWith('-')) return args
+  return [...(content.entrypoint ?? []), ...(args ?? content.command ?? [])]
+}
+
+/** In a stand-in container only `kubectl exec` runs the command that was asked for. */
+export const programFor = (
+  context: ContainerContext,
+  argv: readonly string[],
+  purpose: Process['purpose']['is'],
+): Executable =>
+  context.running.standIn && purpose !== 'session'
+    ? { program: `stand-in-${purpose}` }
+    : executableFor(argv, context.content, () => treeOf(context))
+
+const NO_PORTS: readonly number[] = []
+
+export function processOf(
+  context: ContainerContext,
+  argv: readonly string[],
+  id: string,
+  purpose: Process['purpose'],
+): Process {
+  const { container, content, running } = context
+  const found = programFor(context, argv, purpose.is)
+  const program = 'program' in found ? found.program : 'shell'
+  return {
+    id,
+    container: running.id,
+    purpose,
+    program,
+    argv,
+    environment: programNamed(program).ignoresEnvironment
+      ? NO_ENVIRONMENT
+      : environmentIn(context, purpose.is === 'session' ? purpose.terminal : container.tty),
+    workingDirectory: container.workingDir || content.workingDirectory || '/',
+    state: null,
+    ports: NO_PORTS,
+    memory: 0,
+    output: NO_OUTPUT,
+  }
+}

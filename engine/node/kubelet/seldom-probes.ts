@@ -1,0 +1,133 @@
+/**
+ * Probes that few pods have, by command or connection, and answers that come later than the question.
+ *
+ * Upstream: pkg/probe/{exec,tcp}, pkg/kubelet/prober/prober.go
+ * Left out: names of services that a server of gRPC tells apart.
+ */
+import type { Container, Probe } from '../../api/types.generated.ts'
+import { HEALTH_CHECK, healthIn } from '../../images/grpc-health.ts'
+import { isFetchFailure } from '../../images/program.ts'
+import { containerIdIn } from '../../kinds/core/pod/own-names.ts'
+import { formatDuration } from '../../std/duration.ts'
+import { hexId } from '../../std/hex-id.ts'
+import type { Millis } from '../../std/time.ts'
+import type { Process } from '../runtime/process.ts'
+import { type ContainerRecord, containerById, withoutProcess } from '../runtime/runtime.ts'
+import type { Turn } from '../turn.ts'
+import { containerNamed } from './container-kind.ts'
+import { portNumber } from './container-ports.ts'
+import { execute } from './container-process.ts'
+import { askPod, listenerOn } from './local-request.ts'
+import type { PodRecord } from './pod-record.ts'
+import { type ProbeAnswer, type ProbeKind, probeKey } from './probe-worker.ts'
+import {
+  type Asked,
+  addressOf,
+  answerLater,
+  digest,
+  failure,
+  notANumber,
+  SUCCESS,
+  timeoutOf,
+  USER_AGENT,
+  unknown,
+} from './probes.ts'
+
+const probeProcess = (container: string, kind: ProbeKind): string => `${container} ${kind} probe`
+
+export function askByCommand(
+  turn: Turn,
+  record: PodRecord,
+  running: ContainerRecord,
+  kind: ProbeKind,
+  probe: Probe,
+): Asked {
+  const command = probe.exec?.command ?? []
+  const { now } = turn.at
+  const deadline = now + timeoutOf(probe)
+  const purpose = { is: 'probe', probe: kind, deadline } as const
+  const begun = execute(turn, record, running, probeProcess(running.id, kind), purpose, command)
+  if ('problem' in begun) {
+    const id = hexId(turn.at.draw, 'exec', running.id, now)
+    const output = `rpc error: code = Unknown desc = failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${begun.problem}`
+    return { record, answer: unknown(output), steady: false }
+  }
+  const late = `command timed out: "${command.join(' ')}" timed out after ${formatDuration(timeoutOf(probe))}`
+  answerLater(turn, record, running.name, kind, deadline, failure(late))
+  return { record: begun, answer: undefined, steady: false }
+}
+
+export function askByConnection(
+  turn: Turn,
+  record: PodRecord,
+  container: Container,
+  kind: ProbeKind,
+  probe: Probe,
+): Asked {
+  if (probe.grpc) return askForHealth(turn, record, container.name, kind, probe)
+  const wanted = probe.tcpSocket?.port ?? 0
+  const port = portNumber(container, wanted)
+  if (port === undefined) return { record, answer: notANumber(wanted), steady: false }
+  if (listenerOn(record, port)) return { record, answer: SUCCESS, steady: true }
+  const ip = probe.tcpSocket?.host || addressOf(turn, record)
+  return { record, answer: failure(`dial tcp ${ip}:${port}: connect: connection refused`), steady: true }
+}
+
+/** Whoever does not speak gRPC is given until the end to begin. */
+function askForHealth(turn: Turn, record: PodRecord, name: string, kind: ProbeKind, probe: Probe): Asked {
+  const { port } = probe.grpc!
+  const address = `${addressOf(turn, record)}:${port}`
+  const {
+    record: asked,
+    answer,
+    steady,
+  } = askPod(turn, record, port, {
+    method: 'POST',
+    path: HEALTH_CHECK,
+    headers: [USER_AGENT, ['Content-Type', 'application/grpc']],
+    body: '',
+    remote: `${turn.machine.identity.address}:40000`,
+    local: address,
+  })
+  const health = isFetchFailure(answer) ? undefined : healthIn(answer)
+  if (health === 'SERVING') return { record: asked, answer: SUCCESS, steady }
+  if (health) return { record: asked, answer: failure(`service unhealthy (responded with "${health}")`), steady }
+  const patience = timeoutOf(probe)
+  const late = `timeout: failed to connect service "${address}" within ${formatDuration(patience)}: context deadline exceeded`
+  answerLater(turn, record, name, kind, turn.at.now + patience, failure(late))
+  return { record: asked, answer: undefined, steady: false }
+}
+
+/** A probe's command has ended in time. */
+export function onProbeProcessEnded(
+  turn: Turn,
+  record: PodRecord,
+  running: ContainerRecord,
+  instance: Process,
+  code: number,
+  output: string,
+): PodRecord {
+  if (instance.purpose.is !== 'probe') return record
+  const kind = instance.purpose.probe
+  const worker = record.probes[probeKey(kind, running.name)]
+  const container = containerNamed(record.pod, running.name)
+  if (!container || !worker || worker.askedAt === null) return record
+  return digest(turn, record, container, kind, code === 0 ? SUCCESS : failure(output), !instance.askedTime)
+}
+
+export function onProbeAnswered(
+  turn: Turn,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  askedAt: Millis,
+  answer: ProbeAnswer,
+): PodRecord {
+  const worker = record.probes[probeKey(kind, name)]
+  const container = containerNamed(record.pod, name)
+  if (!container || worker?.askedAt !== askedAt) return record
+  const id = containerIdIn(record.pod, name, worker.containerId)
+  const running = containerById(record.runtime, id)
+  const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record
+  return digest(turn, given, container, kind, answer, false)
+}

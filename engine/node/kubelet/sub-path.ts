@@ -1,0 +1,71 @@
+/**
+ * A part of a volume, which is mounted as if it were the whole.
+ *
+ * Upstream: pkg/volume/util/subpath
+ */
+import type { VolumeMount } from '../../api/types.generated.ts'
+import { type Files, fileTree, type Mount, noFiles, normalPath } from '../../images/file-tree.ts'
+import { setSorted, visitSorted } from '../../std/sorted.ts'
+import { expand } from './environment.ts'
+
+/** Only what lies below a path, as if that were the root. */
+function below(files: Files, path: string): Files {
+  let part = noFiles
+  visitSorted(
+    files,
+    (node, key) => {
+      if (key === path || key.startsWith(`${path}/`)) part = setSorted(part, key.slice(path.length), node)
+      return true
+    },
+    path,
+    `${path}/\uffff`,
+  )
+  return part
+}
+
+function subPathOf(mount: VolumeMount, variables: ReadonlyMap<string, string>): string {
+  if (mount.subPathExpr) return normalPath(expand(mount.subPathExpr, variables))
+  return mount.subPath ? normalPath(mount.subPath) : ''
+}
+
+const resolvedSub = (files: Files, sub: string): string => {
+  let found = sub
+  visitSorted(files, (node, key) => void (key === sub && node.kind === 'link' && (found = `/${node.text}`)))
+  return found
+}
+
+const rootMount = (files: Files): Mount => ({ at: '', files, readOnly: false, fileSystem: '', source: '' })
+
+/** A path through `..data` as the path of the file itself. */
+function realPath(files: Files, path: string): string {
+  const first = resolvedSub(files, `/${path.split('/')[1]}`)
+  const data = resolvedSub(files, '/..data')
+  return first.startsWith('/..data')
+    ? `${data}${first.slice('/..data'.length)}${path.slice(path.indexOf('/', 1) < 0 ? path.length : path.indexOf('/', 1))}`
+    : path
+}
+
+/** The part that a mount asks for, and where in the volume it is. */
+export function partOfVolume(
+  all: Files,
+  mount: VolumeMount,
+  variables: ReadonlyMap<string, string>,
+): { readonly files: Files; readonly real: string } {
+  const sub = subPathOf(mount, variables)
+  const real = sub && fileTree([rootMount(all)], () => 0).stat(sub) ? realPath(all, sub) : sub
+  return { files: real ? below(all, real) : all, real }
+}
+
+/** The files with everything below a path replaced. */
+export function grafted(files: Files, path: string, part: Files): Files {
+  let result = noFiles
+  visitSorted(files, (node, key) => {
+    if (key !== path && !key.startsWith(`${path}/`)) result = setSorted(result, key, node)
+    return true
+  })
+  visitSorted(part, (node, key) => {
+    result = setSorted(result, `${path}${key}`, node)
+    return true
+  })
+  return result
+}

@@ -1,0 +1,136 @@
+/**
+ * What a Node says about its machine: how much it has and may give away, how it is, what runs on it, which images it
+ * holds. The kubelet is its only author.
+ *
+ * Upstream: pkg/kubelet/nodestatus/setters.go
+ * Left out: pressure for want of memory, disk or process ids (always sufficient), huge pages, volumes in use.
+ */
+
+import { cpuQuantity } from '../api/quantity-units.ts'
+import type { Node } from '../api/types.generated.ts'
+import { UNINITIALIZED } from '../kinds/core/node/node.ts'
+import { remembered } from '../std/remembered.ts'
+import type { Millis } from '../std/time.ts'
+import { timestamp } from '../std/time.ts'
+import { type ImageOnDisk, imagesBySize } from './runtime/image-store.ts'
+import type { Machine } from './slice.ts'
+
+export type NodeStatus = NonNullable<Node['status']>
+type NodeCondition = NonNullable<NodeStatus['conditions']>[number]
+
+/** What the machine keeps for itself: a tenth of its disk, and a hundred mebibytes to evict pods in time. */
+const KEPT_MEMORY = 100 * 1024 ** 2
+
+const KIB = 1024
+
+const kibibytes = (bytes: number): string => `${Math.floor(bytes / KIB)}Ki`
+
+export const allocatableMemory = ({ capacity }: Machine): number => capacity.memoryBytes - KEPT_MEMORY
+
+export const allocatableEphemeral = ({ capacity }: Machine): number => Math.floor(capacity.ephemeralBytes * 0.9)
+
+const amounts = (machine: Machine, memory: string, ephemeral: string): Readonly<Record<string, string>> => ({
+  cpu: cpuQuantity(machine.capacity.milliCpu),
+  'ephemeral-storage': ephemeral,
+  'hugepages-1Gi': '0',
+  'hugepages-2Mi': '0',
+  memory,
+  pods: String(machine.capacity.pods),
+  ...machine.capacity.extended,
+})
+
+const condition = (
+  type: string,
+  status: 'True' | 'False',
+  reason: string,
+  message: string,
+  changedAt: Millis,
+  heartbeat: Millis,
+): NodeCondition =>
+  ({
+    type,
+    status,
+    lastHeartbeatTime: timestamp(heartbeat),
+    lastTransitionTime: timestamp(changedAt),
+    reason,
+    message,
+  }) as NodeCondition
+
+export const NETWORK_NOT_READY =
+  'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
+
+export const isNetworkReady = ({ network }: Machine): boolean => network.overlay
+
+export function nodeConditions(machine: Machine, now: Millis): readonly NodeCondition[] {
+  const { startedAt, readyAt, trouble } = machine.kubelet
+  const fine = (type: string, reason: string, message: string) =>
+    condition(type, 'False', reason, message, startedAt, now)
+  return [
+    fine('MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'),
+    fine('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
+    fine('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
+    readyAt !== null && !trouble
+      ? condition('Ready', 'True', 'KubeletReady', 'kubelet is posting ready status', readyAt, now)
+      : condition(
+          'Ready',
+          'False',
+          'KubeletNotReady',
+          trouble?.message ?? NETWORK_NOT_READY,
+          trouble?.since ?? startedAt,
+          now,
+        ),
+  ]
+}
+
+const handler = (name: string) => ({ name, features: { recursiveReadOnlyMounts: true, userNamespaces: false } })
+
+/** What all machines can do is one object for all of them. */
+const ABILITIES = {
+  runtimeHandlers: [handler(''), handler('runc')],
+  features: { supplementalGroupsPolicy: true },
+  declaredFeatures: [
+    'ExtendWebSocketsToKubelet',
+    'InPlacePodLevelResourcesVerticalScaling',
+    'InPlacePodVerticalScalingInitContainers',
+    'RestartAllContainersOnContainerExits',
+  ],
+}
+
+/** In a cloud the provider knows better, and is asked. */
+const ownAddress = ({ taints, identity: { address } }: Machine) =>
+  taints.some(({ key }) => key === UNINITIALIZED) ? [] : [{ type: 'InternalIP', address }]
+
+const listing = remembered(({ repository, digest, names, sizeBytes }: ImageOnDisk) => ({
+  names: [`${repository}@${digest}`, ...names],
+  sizeBytes,
+}))
+
+/** What may be another whenever the kubelet speaks, beside how the machine is. */
+export const changingStatus = ({ identity, kubelet, images, labels }: Machine): NodeStatus => ({
+  nodeInfo: {
+    machineID: identity.machineId,
+    systemUUID: identity.machineId,
+    bootID: identity.bootId,
+    kernelVersion: identity.kernelVersion,
+    osImage: identity.osImage,
+    containerRuntimeVersion: 'containerd://2.4.2',
+    kubeletVersion: kubelet.version ?? 'v1.36.3',
+    kubeProxyVersion: '',
+    operatingSystem: labels['kubernetes.io/os'] ?? 'linux',
+    architecture: labels['kubernetes.io/arch'] ?? 'amd64',
+  },
+  ...(images.size > 0 && { images: imagesBySize(images).map(listing) }),
+})
+
+export function nodeStatus(machine: Machine, now: Millis): NodeStatus {
+  const { ephemeralBytes, memoryBytes } = machine.capacity
+  return {
+    capacity: amounts(machine, kibibytes(memoryBytes), kibibytes(ephemeralBytes)),
+    allocatable: amounts(machine, kibibytes(allocatableMemory(machine)), String(allocatableEphemeral(machine))),
+    conditions: nodeConditions(machine, now),
+    addresses: [...ownAddress(machine), { type: 'Hostname', address: machine.name }],
+    daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
+    ...changingStatus(machine),
+    ...ABILITIES,
+  } as NodeStatus
+}

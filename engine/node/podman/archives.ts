@@ -1,0 +1,113 @@
+/**
+ * `podman save` and `podman load`: images as one file, in the shape that Docker gives it or in that of the Open Container Initiative. So an
+ * image gets to where no registry is.
+ *
+ * Upstream: github.com/containers/image (docker/archive, oci/archive)
+ * Left out: folders instead of files, several images in one. What is in the layers is written down in words of our own, beside the image's configuration, so an archive
+ * weighs less than the image.
+ */
+
+import type { FileNode } from '../../images/file-tree.ts'
+import { textOfUtf8 } from '../../std/base64.ts'
+import { sortedEntries, sortedFrom } from '../../std/sorted.ts'
+import { ARCHIVE_END, bytesIn, fileMember, membersOf } from '../../std/ustar.ts'
+import { configurationOf } from './inspect.ts'
+import { idOf, type OwnImage } from './own-image.ts'
+import { blobsOf } from './registries.ts'
+
+/** As podman lists them. */
+export const FORMATS: readonly string[] = ['oci-dir', 'oci-archive', 'docker-dir', 'docker-archive']
+
+interface Written extends Omit<OwnImage, 'names'> {
+  readonly files?: [string, FileNode][]
+}
+
+/** What it takes to have the image again. */
+function writtenDown({ content, parent: _, deed: __, ...image }: OwnImage): string {
+  const { tree, ...others } = content
+  const files = tree && sortedEntries(tree)
+  return JSON.stringify({ ...configurationOf({ ...image, content }), kubefold: { ...image, content: others, files } })
+}
+
+function readAgain({ kubefold }: { kubefold: Written }, names: readonly string[]): OwnImage {
+  const { files, content, ...image } = kubefold
+  return { ...image, names, content: { ...content, ...(files && { tree: sortedFrom(files) }) } }
+}
+
+const READABLE = 0o444
+
+const archive = (members: Readonly<Record<string, string>>): string =>
+  Object.entries(members)
+    .map(([name, text]) => fileMember(name, READABLE, text))
+    .join('') + ARCHIVE_END
+
+function dockerMembers(image: OwnImage): Readonly<Record<string, string>> {
+  const layers = blobsOf(image).map((blob) => `${blob}.tar`)
+  const repositories: Record<string, Record<string, string>> = {}
+  for (const name of image.names) {
+    const colon = name.lastIndexOf(':')
+    const repository = name.slice(0, colon)
+    repositories[repository] = { ...repositories[repository], [name.slice(colon + 1)]: blobsOf(image).at(-1) ?? '' }
+  }
+  return {
+    ...Object.fromEntries(layers.map((layer) => [layer, ''])),
+    [`${image.id}.json`]: writtenDown(image),
+    'manifest.json': JSON.stringify([{ Config: `${image.id}.json`, RepoTags: image.names, Layers: layers }]),
+    repositories: JSON.stringify(repositories),
+  }
+}
+
+const TYPE = 'application/vnd.oci.image'
+
+const described = (kind: string, id: string, size: number) => ({
+  mediaType: `${TYPE}.${kind}`,
+  digest: `sha256:${id}`,
+  size,
+})
+
+function ociMembers(image: OwnImage): Readonly<Record<string, string>> {
+  const configuration = writtenDown(image)
+  const manifest = JSON.stringify({
+    schemaVersion: 2,
+    mediaType: `${TYPE}.manifest.v1+json`,
+    config: described('config.v1+json', image.id, configuration.length),
+    layers: blobsOf(image).map((blob) => described('layer.v1.tar+gzip', blob, 0)),
+  })
+  const id = idOf(manifest)
+  const name = image.names.at(-1)
+  const annotations = name && { annotations: { [REFERENCE]: name } }
+  const manifests = [{ ...described('manifest.v1+json', id, manifest.length), ...annotations }]
+  const blobs = [...blobsOf(image).map((blob) => [blob, '']), [image.id, configuration], [id, manifest]]
+  return {
+    ...Object.fromEntries(blobs.map(([blob, text]) => [`blobs/sha256/${blob}`, text])),
+    'index.json': JSON.stringify({ schemaVersion: 2, mediaType: `${TYPE}.index.v1+json`, manifests }),
+    'oci-layout': '{"imageLayoutVersion":"1.0.0"}',
+  }
+}
+
+const REFERENCE = 'org.opencontainers.image.ref.name'
+
+/** With the names that it is to have where it is read again. */
+export const archiveOf = (format: string, image: OwnImage): string =>
+  archive(format === 'oci-archive' ? ociMembers(image) : dockerMembers(image))
+
+function readArchive(text: string): OwnImage | undefined {
+  const files = new Map(membersOf(text).map(({ name, bytes }) => [name, textOfUtf8(bytesIn(bytes))]))
+  const json = (name: string) => JSON.parse(files.get(name) ?? 'null')
+  const [docker] = json('manifest.json') ?? []
+  if (docker) return readAgain(json(docker.Config), docker.RepoTags)
+  const [oci] = json('index.json')?.manifests ?? []
+  if (!oci) return undefined
+  const blob = (digest: string) => json(`blobs/sha256/${digest.slice('sha256:'.length)}`)
+  const name = oci.annotations?.[REFERENCE]
+  return readAgain(blob(blob(oci.digest).config.digest), name ? [name] : [])
+}
+
+/** The image in an archive, with the names that it brings along; undefined when there is none, or something of it is damaged. */
+export function imageIn(text: string): OwnImage | undefined {
+  try {
+    return readArchive(text)
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * COPY and ADD: files from the directory in which the build was begun, or from another stage, into the image.
+ *
+ * Left out: addresses and archives in ADD.
+ */
+
+import {
+  ancestors,
+  baseName,
+  directory,
+  type FileNode,
+  type Files,
+  noFiles,
+  normalPath,
+  parentOf,
+  textFile,
+} from '../../images/file-tree.ts'
+import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
+import { isRegular, matchesPattern } from '../../shell/pattern.ts'
+import { getSorted, setSorted, sortedEntries, sortedFrom } from '../../std/sorted.ts'
+import type { Millis } from '../../std/time.ts'
+
+/** A directory of the learner's computer as files, with the paths below it. */
+export function filesBelow(files: ShellFiles, root: string, below = ''): Files {
+  const names = files.list(`${root}${below}`)
+  if (isFileFailure(names)) return noFiles
+  let found = noFiles
+  for (const name of names) {
+    const path = `${below}/${name}`
+    const stat = files.stat(`${root}${path}`)
+    if (!stat) continue
+    if (stat.kind === 'directory') {
+      found = setSorted(found, path, directory(stat.mode & 0o777))
+      for (const [inner, node] of sortedEntries(filesBelow(files, root, path))) found = setSorted(found, inner, node)
+    } else {
+      const text = files.read(`${root}${path}`)
+      found = setSorted(found, path, textFile(typeof text === 'string' ? text : '', stat.mode & 0o777))
+    }
+  }
+  return found
+}
+
+interface Rule {
+  readonly pattern: RegExp
+  readonly isIgnored: boolean
+}
+
+/** A line of `.dockerignore`: `*` stays in a directory, `**` does not, and `!` takes something back. */
+function ruleOf(line: string): Rule {
+  const source = line
+    .replace(/^!/, '')
+    .replace(/^\/|\/$/g, '')
+    .split(/(\*\*\/?|\*|\?)/)
+    .map((part) => WILD[part] ?? part.replace(/[.+^$(){}|\\]/g, '\\$&'))
+    .join('')
+  return { pattern: new RegExp(isRegular(source) ? `^/${source}(/|$)` : '(?!)'), isIgnored: !line.startsWith('!') }
+}
+
+const WILD: Readonly<Record<string, string>> = { '**/': '(.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' }
+
+/** What is not to be copied is taken for not there; the last line that speaks of a file decides. */
+export function withoutIgnored(files: Files): Files {
+  const text = getSorted(files, '/.containerignore')?.text ?? getSorted(files, '/.dockerignore')?.text ?? ''
+  const lines = text.split('\n').map((line) => line.trim())
+  const rules = lines.filter((line) => line !== '' && !line.startsWith('#')).map(ruleOf)
+  if (rules.length === 0) return files
+  const isLeft = (path: string) => !rules.findLast(({ pattern }) => pattern.test(path))?.isIgnored
+  return sortedFrom(sortedEntries(files).filter(([path]) => isLeft(path)))
+}
+
+export interface Order {
+  readonly sources: readonly string[]
+  readonly target: string
+  readonly owner: { readonly uid: number; readonly gid: number }
+  readonly mode?: number
+  readonly now: Millis
+}
+
+/** What a source means: a path, or several by a pattern. Of a directory, what is in it is copied. */
+function meant(from: Files, source: string): readonly string[] {
+  const path = normalPath(source)
+  if (path === '' || getSorted(from, path)) return [path]
+  return sortedEntries(from).flatMap(([one]) =>
+    parentOf(one) === parentOf(path) && matchesPattern(baseName(one), baseName(path)) ? [one] : [],
+  )
+}
+
+const isWithin = (path: string, root: string): boolean => path.startsWith(`${root}/`)
+
+/** A text is the source that is not there. `copied`: what was copied from where, for programs that go with their files. */
+export function copied(
+  into: Files,
+  from: Files,
+  { sources, target, owner, mode, now }: Order,
+): { readonly files: Files; readonly moved: ReadonlyMap<string, string> } | string {
+  let files = into
+  const moved = new Map<string, string>()
+  const to = normalPath(target)
+  const put = (path: string, node: FileNode, source: string) => {
+    for (const above of ancestors(parentOf(path)))
+      if (!getSorted(files, above)) files = setSorted(files, above, { ...directory(0o755, now), ...owner })
+    const own = { ...node, ...owner, modified: now, ...(mode !== undefined && node.kind === 'file' && { mode }) }
+    files = setSorted(files, path, own)
+    moved.set(source, path)
+  }
+  const found = sources.map((source) => meant(from, source))
+  const missing = found.findIndex((paths) => paths.length === 0)
+  if (missing >= 0) return sources[missing]!
+  const paths = found.flat()
+  const isInto =
+    target.endsWith('/') || target === '.' || paths.length > 1 || getSorted(files, to)?.kind === 'directory'
+  for (const path of paths) {
+    const node = path === '' ? directory() : getSorted(from, path)!
+    if (node.kind !== 'directory') put(isInto ? `${to}/${baseName(path)}` : to, node, path)
+    else if (to !== '' && !getSorted(files, to)) put(to, node, path)
+    if (node.kind === 'directory')
+      for (const [inner, one] of sortedEntries(from))
+        if (isWithin(inner, path)) put(`${to}${inner.slice(path.length)}`, one, inner)
+  }
+  return { files, moved }
+}

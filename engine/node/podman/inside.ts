@@ -1,0 +1,110 @@
+/**
+ * A command line in a container on the learner's own computer: a machine that exists only while it runs, with one container of the image. The
+ * time that it takes is counted, and nobody else notices.
+ *
+ * Left out: the network, but for names: every name leads somewhere, so that packages can be installed.
+ */
+import type { Pod } from '../../api/types.generated.ts'
+import { viewOf } from '../../client/view.ts'
+import { emptyStore } from '../../etcd/store.ts'
+import type { Files } from '../../images/file-tree.ts'
+import type { ImageContent } from '../../images/registry/image-content.ts'
+import { imageFiles } from '../../images/registry/image-files.ts'
+import type { At } from '../../std/at.ts'
+import { type Millis, minutes } from '../../std/time.ts'
+import { answerOf } from '../dns/message.ts'
+import { execute, give } from '../kubelet/container-process.ts'
+import { userOf } from '../kubelet/container-user.ts'
+import { newRecord, type PodRecord } from '../kubelet/pod-record.ts'
+import { withImage } from '../runtime/image-store.ts'
+import type { OutputPiece } from '../runtime/process.ts'
+import { type ContainerRecord, processById } from '../runtime/runtime.ts'
+import { newMachine } from '../slice.ts'
+import type { Outside, Turn } from '../turn.ts'
+
+export interface Ran {
+  readonly printed: readonly OutputPiece[]
+  /** Undefined when it would run for ever. */
+  readonly code: number | undefined
+  readonly files: Files
+  readonly took: Millis
+}
+
+const ADDRESS = '10.88.0.2'
+const NAME = 'main'
+
+const podFor = (id: string, environment: Readonly<Record<string, string>>): Pod =>
+  ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: id.slice(0, 12), namespace: '', uid: id, resourceVersion: '', creationTimestamp: '' },
+    spec: {
+      enableServiceLinks: false,
+      containers: [{ name: NAME, env: Object.entries(environment).map(([name, value]) => ({ name, value })) }],
+    },
+  }) as unknown as Pod
+
+function beginning(turn: Turn, pod: Pod, content: ImageContent, id: string): readonly [PodRecord, ContainerRecord] {
+  const running: ContainerRecord = {
+    id,
+    name: NAME,
+    kind: 'regular',
+    attempt: 0,
+    state: 'running',
+    image: id,
+    imageName: id,
+    imageDigest: `own@sha256:${id}`,
+    stopSignal: 'SIGTERM',
+    createdAt: turn.at.now,
+    startedAt: turn.at.now,
+    finishedAt: -1,
+    exitCode: 0,
+    reason: '',
+    message: '',
+    ...userOf(pod, pod.spec.containers[0]!, content),
+  }
+  const sandbox = { attempt: 0, ready: true, createdAt: turn.at.now, ip: ADDRESS }
+  const runtime = { sandboxes: [sandbox], containers: [running] }
+  return [{ ...newRecord(pod), runtime, seen: runtime }, running]
+}
+
+/** The name server of a computer that has a way out. */
+const NETWORK = {
+  resolve: (_from, _nameserver, { name, type }) => answerOf([{ name, type, ttl: 60, data: '203.0.113.7' }]),
+  dial: () => ({ error: 'timeout' }),
+} as Partial<Outside> as Outside
+
+/** Longer than anything takes that ends at all. */
+const PATIENCE: Millis = minutes(10)
+
+export function runInside(
+  content: ImageContent,
+  argv: readonly string[],
+  environment: Readonly<Record<string, string>>,
+  { now, draw }: At,
+  id: string,
+): Ran | string {
+  const machine = newMachine({ name: 'desk', address: ADDRESS }, draw)
+  const image = { ...content, repository: 'own', tags: [], digest: `sha256:${id}`, sizeBytes: 0 }
+  const at = (time: Millis) => ({
+    now: time,
+    draw,
+    view: viewOf(emptyStore(), { now: time, draw }),
+    outside: () => NETWORK,
+  })
+  let turn: Turn = { machine: { ...machine, images: withImage(machine.images, image, id) }, at: at(now), orders: [] }
+  const [record, running] = beginning(turn, podFor(id, environment), content, id)
+  const begun = execute(turn, record, running, id, { is: 'session', session: id }, argv)
+  if ('problem' in begun) return begun.problem
+  let next = begun
+  for (;;) {
+    const process = processById(next.processes, id)!
+    const { exiting, wakeAt, output } = process
+    if (exiting !== undefined || wakeAt === undefined || wakeAt > now + PATIENCE) {
+      const files = next.layers[id] ?? imageFiles(content)
+      return { printed: output.pieces, code: exiting, files, took: turn.at.now - now }
+    }
+    turn = { ...turn, at: at(wakeAt) }
+    next = give(turn, next, id, { type: 'woke' })
+  }
+}

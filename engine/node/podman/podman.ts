@@ -1,0 +1,499 @@
+/**
+ * `podman`, and `docker`, which takes the same words: images are built on the learner's own computer, looked at, tried and pushed to a
+ * registry, from where the machines of the cluster fetch them.
+ *
+ * Upstream: podman 5.8
+ * Left out: containers that go on running here, volumes, networks, Compose; questions before something is removed.
+ */
+
+import { passedOverText } from '../../images/passed-over.ts'
+import { type RegistryImage, startedWith } from '../../images/registry/image-content.ts'
+import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
+import type { Millis } from '../../std/time.ts'
+import { archiveOf, FORMATS, imageIn } from './archives.ts'
+import { build, type Said } from './build.ts'
+import { runInside } from './inside.ts'
+import { byTemplate, inspected } from './inspect.ts'
+import { historyTable, imageFields, imageTable, shownImages } from './lists.ts'
+import { findOwn, idOf, named, type OwnImage, ownName, shortId } from './own-image.ts'
+import { fetchOwn, notFound, push, travelling } from './registries.ts'
+
+/** What is on this computer, and what registries have been given. */
+export interface Shelf {
+  readonly images: readonly OwnImage[]
+  readonly pushed: readonly RegistryImage[]
+}
+
+interface Result {
+  readonly shelf?: Shelf
+  readonly said: readonly Said[]
+  /** Undefined when it goes on until it is interrupted. */
+  readonly code: number | undefined
+}
+
+const FAILED = 125
+
+const failed = (text: string): Result => ({ said: [{ text: `Error: ${text}\n`, isError: true }], code: FAILED })
+
+const printed = (text: string): Result => ({ said: [{ text }], code: 0 })
+
+interface Line {
+  readonly flags: ReadonlyMap<string, readonly string[]>
+  readonly operands: readonly string[]
+}
+
+/** Short and long names of the flags that have a value, by verb; `run` ends its own flags with the image. */
+const VALUES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  build: { t: 'tag', tag: 'tag', f: 'file', file: 'file', 'build-arg': 'build-arg', target: 'target' },
+  images: { f: 'filter', filter: 'filter', format: 'format' },
+  inspect: { f: 'format', format: 'format' },
+  load: { i: 'input', input: 'input' },
+  save: { o: 'output', output: 'output', format: 'format' },
+  run: {
+    e: 'env',
+    env: 'env',
+    u: 'user',
+    user: 'user',
+    w: 'workdir',
+    workdir: 'workdir',
+    name: 'name',
+    entrypoint: 'entrypoint',
+    v: 'volume',
+    volume: 'volume',
+    p: 'publish',
+    publish: 'publish',
+  },
+}
+
+/** The other flags that have their effect, or would have none here. */
+const SWITCHES: Readonly<Record<string, string>> = {
+  build: 'q quiet no-cache',
+  history: 'no-trunc',
+  images: 'q quiet a all',
+  load: 'q quiet',
+  login: 'u username p password password-stdin',
+  prune: 'f force',
+  pull: 'q quiet',
+  push: 'q quiet tls-verify',
+  rmi: 'f',
+  run: 'rm i t it ti d detach',
+  save: 'q quiet m',
+}
+
+/** Not modelled, but what follows them is no operand. */
+const WITH_VALUE = /^--(platform|label|network|memory|cpus|hostname|cap-add|cap-drop|env-file)$/
+
+function passedOver(verb: string, { flags }: Line): readonly Said[] {
+  const known = [...Object.values(VALUES[verb] ?? {}), ...(SWITCHES[verb]?.split(' ') ?? [])]
+  const others = [...flags.keys()].filter((name) => !known.includes(name))
+  const written = others.map((name) => `${name.length > 1 ? '--' : '-'}${name}`)
+  return written.length > 0 ? [{ text: passedOverText('podman', written), isError: true }] : []
+}
+
+function lineOf(verb: string, words: readonly string[]): Line {
+  const flags = new Map<string, string[]>()
+  const operands: string[] = []
+  const values = VALUES[verb] ?? {}
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at]!
+    const isOperand = !word.startsWith('-') || word === '-' || (verb === 'run' && operands.length > 0)
+    if (isOperand) {
+      operands.push(word)
+      continue
+    }
+    const [name = '', given] = word.replace(/^--?/, '').split(/=(.*)/s)
+    const known = values[name] ?? (word.startsWith('--') ? undefined : values[name.slice(-1)])
+    const value = known || WITH_VALUE.test(word) ? (given ?? words[++at] ?? '') : 'true'
+    const wanted = known ?? name
+    flags.set(wanted, [...(flags.get(wanted) ?? []), value])
+  }
+  return { flags, operands }
+}
+
+const isQuiet = ({ flags }: Line): boolean => flags.has('q') || flags.has('quiet')
+
+/** `given` is what came on standard input. */
+type Verb = (line: Line, shelf: Shelf, host: CommandHost, given: string) => Result
+
+const absolute = ({ directory }: CommandHost, path: string): string =>
+  (path.startsWith('/') ? path : `${directory}/${path}`).replace(/(\/\.)?\/*$/, '').replaceAll('/./', '/')
+
+const pairOf = (text: string, environment: CommandHost['environment'] = {}): readonly [string, string] => {
+  const at = text.indexOf('=')
+  return at < 0 ? [text, environment[text] ?? ''] : [text.slice(0, at), text.slice(at + 1)]
+}
+
+const buildImage: Verb = ({ flags, operands }, shelf, host) => {
+  if (operands.length === 0) return failed('no context directory and no Containerfile specified')
+  const context = absolute(host, operands[0]!)
+  const own = flags.get('file')?.at(-1)
+  const places = own ? [absolute(host, own)] : [`${context}/Containerfile`, `${context}/Dockerfile`]
+  const dockerfile = places.map((path) => host.files.read(path)).find((text) => !isFileFailure(text))
+  if (typeof dockerfile !== 'string')
+    return failed(
+      own
+        ? `the specified Containerfile or Dockerfile does not exist, ${places[0]}: no such file or directory`
+        : `no Containerfile or Dockerfile specified or found in context directory, ${context}: no such file or directory`,
+    )
+  const target = flags.get('target')?.at(-1)
+  const wish = {
+    dockerfile,
+    context,
+    names: flags.get('tag') ?? [],
+    values: new Map((flags.get('build-arg') ?? []).map((text) => pairOf(text))),
+    ignoresCache: flags.has('no-cache'),
+    ...(target !== undefined && { target }),
+  }
+  const { images, said, code } = build(shelf.images, wish, host.files, shelf, { now: host.now(), draw: host.draw })
+  return { shelf: { ...shelf, images }, said: isQuiet({ flags, operands }) && code === 0 ? lastLine(said) : said, code }
+}
+
+/** The image's id, behind the names that it got. */
+const lastLine = (said: readonly Said[]): readonly Said[] => [
+  { text: `${said.at(-1)!.text.trimEnd().split('\n').at(-1)}\n` },
+]
+
+const listImages: Verb = ({ flags, operands }, { images }, host) => {
+  const shown = shownImages(images, flags.has('a') || flags.has('all'))
+  const filter = flags.get('filter')?.at(-1)
+  if (filter !== undefined && !/^(reference|dangling)=/.test(filter))
+    return failed(
+      `invalid image filter "${filter.split('=')[0]}": must be in the format "filter=value or filter!=value"`,
+    )
+  const wanted = operands[0] ?? /^reference=(.*)/.exec(filter ?? '')?.[1]
+  const isNameless = filter === 'dangling=true'
+  const found = shown.filter(({ names }) =>
+    isNameless ? names.length === 0 : wanted === undefined || names.some((name) => name.includes(wanted)),
+  )
+  const format = flags.get('format')?.at(-1)
+  if (format !== undefined) {
+    const told = byTemplate('images', imageFields(found, host.now()), format)
+    return 'problem' in told ? failed(told.problem) : printed(told.out)
+  }
+  if (isQuiet({ flags, operands })) return printed(found.map(({ id }) => `${shortId(id)}\n`).join(''))
+  return printed(imageTable(found, host.now()))
+}
+
+const withImage =
+  (react: (image: OwnImage, line: Line, shelf: Shelf, host: CommandHost) => Result): Verb =>
+  (line, shelf, host) => {
+    const name = line.operands[0] ?? ''
+    const image = findOwn(shelf.images, name)
+    return image ? react(image, line, shelf, host) : failed(`${name}: image not known`)
+  }
+
+const showHistory = withImage((image, { flags }, { images }, host) =>
+  printed(historyTable(images, image, host.now(), flags.has('no-trunc'))),
+)
+
+const tagImage = withImage((image, { operands }, shelf) => {
+  const images = operands.slice(1).reduce((all, name) => {
+    const now = all.find(({ id }) => id === image.id)!
+    return named(all, now, ownName(name))
+  }, shelf.images)
+  return { shelf: { ...shelf, images }, said: [], code: 0 }
+})
+
+const sameName = (one: RegistryImage, other: RegistryImage): boolean =>
+  one.repository === other.repository && one.tags[0] === other.tags[0]
+
+const pushImage = withImage((image, line, shelf) => {
+  // A name without a registry is one of this computer's where it is looked for, and one of the public hub's where it goes.
+  const [name = '', to = name] = line.operands
+  const { said, image: pushed } = push(image, to)
+  if (!pushed) return { said, code: FAILED }
+  const others = shelf.pushed.filter((one) => !sameName(one, pushed))
+  return { shelf: { ...shelf, pushed: [...others, pushed] }, said: isQuiet(line) ? [] : said, code: 0 }
+})
+
+const pullImage: Verb = ({ operands }, shelf) => {
+  const [name = ''] = operands
+  const reference = parseImage(name)
+  if (isBadReference(reference)) return failed(reference.problem)
+  const { images, image, said } = fetchOwn(shelf.images, name, shelf)
+  if (!image) return { said: [...said, { text: notFound(name, reference), isError: true }], code: FAILED }
+  return { shelf: { ...shelf, images }, said: [...said, { text: `${image.id}\n` }], code: 0 }
+}
+
+/** An image without a name goes, with the steps that led only to it. */
+function withoutNameless(
+  all: readonly OwnImage[],
+  id: string,
+): readonly [left: readonly OwnImage[], gone: readonly string[]] {
+  let images = all
+  const gone: string[] = []
+  const isFree = (one: OwnImage) => one.names.length === 0 && !images.some(({ parent }) => parent === one.id)
+  for (let next = images.find((one) => one.id === id); next && isFree(next); ) {
+    const { id: own, parent } = next
+    gone.push(own)
+    images = images.filter((one) => one.id !== own)
+    next = images.find((one) => one.id === parent)
+  }
+  return [images, gone]
+}
+
+const removeImage = withImage((image, { operands, flags }, shelf) => {
+  const [wanted = ''] = operands
+  const isOne = image.names.length > 1 && !image.id.startsWith(wanted) && !flags.has('f')
+  const lost = isOne
+    ? image.names.filter((name) => [ownName(wanted), parseImageName(wanted)].includes(name))
+    : image.names
+  const left = { ...image, names: image.names.filter((name) => !lost.includes(name)) }
+  const kept = shelf.images.map((one) => (one.id === image.id ? left : one))
+  const [images, gone] = withoutNameless(kept, image.id)
+  const said = [...lost.map((name) => `Untagged: ${name}\n`), ...gone.map((id) => `Deleted: ${id}\n`)]
+  return { shelf: { ...shelf, images }, said: said.map((text) => ({ text })), code: 0 }
+})
+
+const removeImages: Verb = (line, shelf, host, given) => {
+  if (line.operands.length === 0) return failed('image name or ID must be specified')
+  return line.operands.reduce<Result>(
+    (before, name) => {
+      const { shelf: left, said, code } = removeImage({ ...line, operands: [name] }, before.shelf!, host, given)
+      return { shelf: left ?? before.shelf!, said: [...before.said, ...said], code: code || before.code }
+    },
+    { shelf, said: [], code: 0 },
+  )
+}
+
+/** What names were taken from. */
+const prune: Verb = (_line, shelf) => {
+  const nameless = shownImages(shelf.images, false).filter(({ names }) => names.length === 0)
+  let { images } = shelf
+  const said = nameless.flatMap(({ id }): readonly Said[] => {
+    const [left, gone] = withoutNameless(images, id)
+    images = left
+    return gone.map((text) => ({ text: `${text}\n` }))
+  })
+  return { shelf: { ...shelf, images }, said, code: 0 }
+}
+
+const parseImageName = (name: string): string => {
+  const parsed = parseImage(name)
+  return isBadReference(parsed) ? name : parsed.name
+}
+
+const STAYS =
+  'Containers do not go on running on this computer. Push the image, and the cluster runs it: kubectl run NAME --image=IMAGE'
+
+const runImage: Verb = ({ flags, operands }, shelf, host) => {
+  if (['d', 'detach', 'publish', 'volume'].some((flag) => flags.has(flag))) return failed(STAYS)
+  const [name = '', ...words] = operands
+  const known = findOwn(shelf.images, name)
+  const fetched = known ? undefined : pullImage({ flags, operands: [name] }, shelf, host, '')
+  if (fetched?.code) return fetched
+  const images = fetched?.shelf?.images ?? shelf.images
+  const image = known ?? findOwn(images, name)!
+  const { content } = image
+  const entrypoint = flags.get('entrypoint')
+  const argv = entrypoint
+    ? [...entrypoint, ...words]
+    : startedWith(content, words.length > 0 ? words : (content.command ?? []))
+  const own = {
+    ...content,
+    ...(flags.has('user') && { user: flags.get('user')!.at(-1)! }),
+    ...(flags.has('workdir') && { workingDirectory: flags.get('workdir')!.at(-1)! }),
+  }
+  const environment = Object.fromEntries((flags.get('env') ?? []).map((text) => pairOf(text, host.environment)))
+  const at = { now: host.now(), draw: host.draw }
+  const ran = runInside(own, argv, environment, at, idOf('container', image.id, at.now))
+  const before = (fetched?.said ?? []).slice(0, -1)
+  const then = { shelf: { ...shelf, images } }
+  if (typeof ran === 'string') {
+    const text = `Error: runc: runc create failed: unable to start container process: ${ran}: OCI runtime attempted to invoke a command that was not found\n`
+    return { ...then, said: [...before, { text, isError: true }], code: 127 }
+  }
+  let last: Millis = at.now
+  const said = ran.printed.map(({ text, stream, at: when }): Said => {
+    const after = when - last
+    last = when
+    return { text, after, ...(stream === 'stderr' && { isError: true }) }
+  })
+  return { ...then, said: [...before, ...said], code: ran.code }
+}
+
+const inspectImages: Verb = ({ flags, operands }, { images }) => {
+  if (operands.length === 0) return failed('no names or ids specified')
+  const found = operands.flatMap((name) => findOwn(images, name) ?? [])
+  const told = inspected(found, flags.get('format')?.at(-1))
+  if ('problem' in told) return failed(told.problem)
+  const missing = operands.find((name) => !findOwn(images, name))
+  if (missing === undefined) return printed(told.out)
+  return { said: [{ text: told.out }, ...failed(`no such object: "${missing}"`).said], code: FAILED }
+}
+
+function savingProblem({ flags, operands }: Line, { images }: Shelf, host: CommandHost): string | undefined {
+  const format = flags.get('format')?.at(-1) ?? 'docker-archive'
+  const output = flags.get('output')?.at(-1)
+  if (operands.length === 0) return 'need at least 1 argument'
+  if (!FORMATS.includes(format)) return `format value must be one of ${FORMATS.join(' ')}`
+  if (format.endsWith('-dir')) return `kubefold saves into one file: --format ${format.replace('-dir', '-archive')}`
+  if (output?.includes(':')) return `invalid filename (should not contain ':') "${output}"`
+  if (output === undefined && host.isTerminal.output) return 'refusing to save to terminal. Use -o flag or redirect'
+  if (flags.has('m')) return 'kubefold saves one image at a time'
+  if (!findOwn(images, operands[0]!)) return `${operands[0]}: image not known`
+  const isTaken = output !== undefined && host.files.stat(absolute(host, output)) !== undefined
+  return isTaken && format === 'docker-archive' ? "docker-archive doesn't support modifying existing images" : undefined
+}
+
+/** The names behind the first are names that it gets. */
+const saveImage: Verb = (line, shelf, host) => {
+  const { flags, operands } = line
+  const problem = savingProblem(line, shelf, host)
+  if (problem !== undefined) return failed(problem)
+  const image = findOwn(shelf.images, operands[0]!)!
+  const isId = image.id.startsWith(operands[0]!)
+  const own = image.names.find((name) => name === ownName(operands[0]!)) ?? parseImageName(operands[0]!)
+  const names = [...operands.slice(1).map(ownName), ...(isId ? [] : [own])]
+  const text = archiveOf(flags.get('format')?.at(-1) ?? 'docker-archive', { ...image, names })
+  const output = flags.get('output')?.at(-1)
+  const said = isQuiet(line) ? [] : travelling(image, SAVING).slice(1)
+  if (output === undefined) return { said: [...said, { text }], code: 0 }
+  const failure = host.files.write(absolute(host, output), text)
+  return failure
+    ? failed(`opening file "${output}": open ${output}: ${failure.failure.toLowerCase()}`)
+    : { said, code: 0 }
+}
+
+const SAVING: Millis = 300
+
+const NO_IMAGE = 'payload does not match any of the supported image formats:\n * oci-archive, docker-archive'
+
+const loadImage: Verb = (line, shelf, host, given) => {
+  const input = line.flags.get('input')?.at(-1)
+  if (line.operands.length > 0) return failed('`podman load` takes no arguments')
+  const text = input === undefined ? given : host.files.read(absolute(host, input))
+  if (isFileFailure(text)) return failed(`faccessat ${input}: ${text.failure.toLowerCase()}`)
+  const image = imageIn(text)
+  if (!image) return failed(NO_IMAGE)
+  const known = shelf.images.find(({ id }) => id === image.id) ?? { ...image, names: [] }
+  const images = image.names.reduceRight(
+    (all, name) => named(all, all.find(({ id }) => id === image.id) ?? known, name),
+    shelf.images,
+  )
+  const loaded = (image.names.length > 0 ? image.names : [`sha256:${image.id}`]).map(
+    (name) => `Loaded image: ${name}\n`,
+  )
+  const said = isQuiet(line) ? [] : travelling(image, SAVING)
+  return { shelf: { ...shelf, images }, said: [...said, { text: loaded.join('') }], code: 0 }
+}
+
+const LOGGED_IN = `Authenticating with existing credentials for docker.io
+Existing credentials are valid. Already logged in to docker.io
+`
+
+const VERBS: Readonly<Record<string, Verb>> = {
+  build: buildImage,
+  history: showHistory,
+  images: listImages,
+  inspect: inspectImages,
+  load: loadImage,
+  login: () => printed(LOGGED_IN),
+  prune,
+  pull: pullImage,
+  push: pushImage,
+  rmi: removeImages,
+  run: runImage,
+  save: saveImage,
+  tag: tagImage,
+}
+
+const NO_CONTAINERS = 'CONTAINER ID  IMAGE       COMMAND     CREATED     STATUS      PORTS       NAMES\n'
+
+const HELP = `Manage images
+
+Usage:
+  podman COMMAND
+
+Available Commands:
+  build       Build an image using instructions from a Dockerfile
+  history     Show how an image came to be
+  images      List the images on this computer
+  inspect     Show all that is known of an image
+  load        Take images out of an archive
+  login       Log in to a registry
+  pull        Fetch an image from a registry
+  push        Send an image to a registry
+  rmi         Remove an image from this computer
+  run         Run a command in a new container
+  save        Put an image into an archive
+  tag         Give an image one more name
+`
+
+/** Verbs of podman that are about containers which stay. */
+const OF_CONTAINERS = ['attach', 'compose', 'cp', 'create', 'exec', 'kill', 'logs', 'restart', 'rm', 'start', 'stop']
+
+/** `podman image ls` is `podman images`. */
+const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  container: { list: 'ps', ls: 'ps' },
+  image: { list: 'images', ls: 'images', rm: 'rmi' },
+}
+
+function carryOut(shelf: Shelf, host: CommandHost, given: string): Result {
+  const [program = '', first = '', ...rest] = host.argv
+  const group = rest.length > 0 ? GROUPS[first] : undefined
+  const isGrouped = group !== undefined
+  const verb = group ? (group[rest[0]!] ?? rest[0]!) : first
+  const known = Object.hasOwn(VERBS, verb) && (verb !== 'prune' || isGrouped) ? VERBS[verb] : undefined
+  if (known) {
+    const line = lineOf(verb, isGrouped ? rest.slice(1) : rest)
+    const result = known(line, shelf, host, given)
+    return { ...result, said: [...passedOver(verb, line), ...result.said] }
+  }
+  if (verb === '' || verb === 'help' || verb === '--help') return printed(HELP)
+  if (verb === 'ps') return printed(NO_CONTAINERS)
+  if (verb === '--version' || verb === '-v') return printed('podman version 5.8.2\n')
+  if (verb === 'version') return printed('Client:       Podman Engine\nVersion:      5.8.2\nAPI Version:  5.8.2\n')
+  if (OF_CONTAINERS.includes(verb)) return failed(STAYS)
+  return failed(`unrecognized command \`${program} ${verb}\`\nTry 'podman --help' for more information`)
+}
+
+interface Talking {
+  readonly left: readonly Said[]
+  readonly code: number | null
+}
+
+/** What goes to the other stream comes after it. */
+const isLater = ({ after = 0, isError }: Said, first: Said): boolean => after > 0 || isError !== first.isError
+
+/** Says what is due, and waits for the rest. */
+function talk({ left, code }: Talking, host: CommandHost): readonly [Talking, CommandOutput] {
+  const later = left.findIndex((one, at) => at > 0 && isLater(one, left[0]!))
+  const [due, rest] = later < 0 ? [left, []] : [left.slice(0, later), left.slice(later)]
+  const text = due.map((one) => one.text).join('')
+  const said = text && (due[0]!.isError ? { stderr: text } : { stdout: text })
+  const next = { left: rest, code }
+  if (rest[0]) return [next, { ...said, wakeAt: host.now() + Math.max(1, rest[0].after ?? 0) }]
+  return [next, code === null ? { ...said, reads: true } : { ...said, exit: code }]
+}
+
+const EMULATED = 'Emulate Docker CLI using podman. Create /etc/containers/nodocker to quiet msg.\n'
+
+/** What came so far. */
+interface Reading {
+  readonly given: string
+}
+
+/** Only `podman load` reads, where no file is named. */
+const isReading = ({ argv }: CommandHost): boolean =>
+  argv.includes('load') && !argv.some((word) => /^(-q?i|--input)/.test(word))
+
+/** `keep` puts the shelf back where it is kept. */
+export function podman(
+  state: Talking | Reading | undefined,
+  input: Parameters<Command['run']>[1],
+  host: CommandHost,
+  shelf: Shelf,
+  keep: (shelf: Shelf) => void,
+): readonly [Talking | Reading, CommandOutput] {
+  if (input.type === 'signal') return [{ left: [], code: 130 }, { exit: 130 }]
+  if (state && 'left' in state) return input.type === 'input' ? [state, { reads: !input.end }] : talk(state, host)
+  const given = (state?.given ?? '') + (input.type === 'input' ? input.text : '')
+  if (isReading(host) && !(input.type === 'input' && input.end)) return [{ given }, { reads: true }]
+  const result = carryOut(shelf, host, given)
+  if (result.shelf) keep(result.shelf)
+  const isDocker = host.argv[0] === 'docker'
+  const said: readonly Said[] = isDocker ? [{ text: EMULATED, isError: true }, ...result.said] : result.said
+  return talk({ left: said, code: result.code ?? null }, host)
+}

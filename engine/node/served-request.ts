@@ -1,0 +1,65 @@
+/** A request that has found its way to a pod of this machine: the server in it answers, and what that changes stays changed. */
+import type { Order } from '../client/component.ts'
+import type { FetchFailure, HttpRequest, HttpResponse } from '../images/program.ts'
+import { type Millis, seconds } from '../std/time.ts'
+import type { MachineFact } from './fact.ts'
+import { askPod, listenerOn } from './kubelet/local-request.ts'
+import type { PodRecord } from './kubelet/pod-record.ts'
+import { recordIn } from './kubelet/resting-pod.ts'
+import type { Answered } from './runtime/process.ts'
+import { withProcess } from './runtime/runtime.ts'
+import type { Machine } from './slice.ts'
+import { type AtMachine, keepRecord, recordOf, type Turn } from './turn.ts'
+
+/** Requests are counted by quarters of a minute, as often as a metrics server asks how much was done. */
+export const PERIOD: Millis = seconds(15)
+
+export const periodOf = (now: Millis): Millis => Math.floor(now / PERIOD) * PERIOD
+
+function oneMore(answered: Answered | undefined, now: Millis): Answered {
+  const since = periodOf(now)
+  const all = (answered?.all ?? 0) + 1
+  if (answered?.since === since) return { ...answered, now: answered.now + 1, all }
+  return { since, now: 1, before: answered?.since === since - PERIOD ? answered.now : 0, all }
+}
+
+/** Asks whoever serves this port in the pod, who will have been busy with it. */
+function askAndCount(turn: Turn, record: PodRecord, port: number, request: HttpRequest): HttpResponse | FetchFailure {
+  const { record: after, answer } = askPod(turn, record, port, request)
+  const server = listenerOn(after, port)
+  const answered = server && oneMore(server.answered, turn.at.now)
+  const processes = answered ? withProcess(after.processes, { ...server, answered }) : after.processes
+  keepRecord(turn, { ...after, processes })
+  return answer
+}
+
+export interface Served {
+  readonly machine: Machine
+  readonly orders: readonly Order<MachineFact>[]
+  readonly answer: HttpResponse | FetchFailure
+}
+
+export function serveRequest(machine: Machine, pod: string, port: number, request: HttpRequest, at: AtMachine): Served {
+  const turn: Turn = { machine, at, orders: [] }
+  const record = recordOf(turn, pod)
+  if (!record) return { machine, orders: [], answer: { error: 'refused' } }
+  const answer = askAndCount(turn, record, port, request)
+  return { machine: turn.machine, orders: turn.orders, answer }
+}
+
+/** A request has come to a pod of a machine in the middle of its turn. */
+export function askDuringTurn(
+  turn: Turn,
+  uid: string,
+  port: number,
+  request: HttpRequest,
+): HttpResponse | FetchFailure {
+  const asked = recordOf(turn, uid)
+  return asked ? askAndCount(turn, asked, port, request) : { error: 'refused' }
+}
+
+/** Whether a process in a pod of this machine listens on a port. */
+export function isServing(machine: Machine, pod: string, port: number): boolean {
+  const record = recordIn(machine, pod)
+  return record !== undefined && listenerOn(record, port) !== undefined
+}
