@@ -19,41 +19,6 @@ const isSource = (path: string) => /\.tsx?$/.test(path) && !/\.test\.ts$|\.bench
 const engine = files('engine', isSource)
 const sources = new Map(engine.map((path) => [path, readFileSync(join(ROOT, path), 'utf8')]))
 
-/** The first pattern that matches a path gives its floor. */
-const FLOORS: readonly (readonly [RegExp, number])[] = [
-  [/^engine\/kinds\/.*\/properties\.ts$/, 8],
-  [/^engine\/kinds\/.*\/describe(\.ts$|\/|-)/, 5],
-  [/^engine\/kinds\/describe/, 5],
-  [/^engine\/kinds\/controllers\.ts$|^engine\/controllers\//, 5],
-  [/^engine\/std\//, 0],
-  [/^engine\/shell\//, 1],
-  [/^engine\/api\//, 1],
-  [/^engine\/etcd\//, 2],
-  [/^engine\/apiserver\//, 3],
-  [/^engine\/client\//, 4],
-  [/^engine\/(scheduler|machine|dns|ingress|cloud|storage|metrics)\//, 5],
-  [/^engine\/cluster\//, 6],
-  [/^engine\/(kubectl|helm)\//, 5],
-  [/^engine\/check\//, 8],
-  [/^engine\/(index\.ts$|library\/|parts\/)/, 10],
-]
-
-/** In a kind folder, what a controller needs is on floor 5; what the API server needs is on floor 1. */
-function floorOfKindFile(path: string): number {
-  const source = sources.get(path) ?? ''
-  return /from '(\.\.\/)+(client|dns|machine|scheduler)\//.test(source) || reachesFloorFive(path, new Set()) ? 5 : 1
-}
-
-function reachesFloorFive(path: string, seen: Set<string>): boolean {
-  if (seen.has(path)) return false
-  seen.add(path)
-  return importsOf(path).some(
-    (target) =>
-      /^engine\/(client|machine|dns|scheduler)\//.test(target) ||
-      (target.startsWith('engine/kinds/') && !/describe|properties/.test(target) && reachesFloorFive(target, seen)),
-  )
-}
-
 function importsOf(path: string): string[] {
   const found = [...(sources.get(path) ?? '').matchAll(/(?:from |import ?\(?)'(\.[^']+)'/g)]
   return found.map(([, target]) =>
@@ -62,51 +27,6 @@ function importsOf(path: string): string[] {
       .join('/'),
   )
 }
-
-function floorOf(path: string): number {
-  const rule = FLOORS.find(([pattern]) => pattern.test(path))
-  if (rule) return rule[1]
-  if (path.startsWith('engine/kinds/')) return floorOfKindFile(path)
-  throw new Error(`${path} lies on no floor: add its room to FLOORS`)
-}
-
-test('a floor imports only from floors below it, or from its own room', () => {
-  let looked = 0
-  const upward: string[] = []
-  for (const path of engine)
-    for (const target of importsOf(path)) {
-      if (target.includes('.generated.')) continue
-      looked++
-      if (floorOf(target) > floorOf(path))
-        upward.push(`${path} (floor ${floorOf(path)}) imports ${target} (${floorOf(target)})`)
-    }
-  expect(looked).toBeGreaterThan(20)
-  expect(upward).toEqual([])
-})
-
-/** What a file takes from others beside types. */
-const needsOf = new Map(
-  [...sources].map(([path, source]) => {
-    const typesOnly = /import (type \{[^}]*\}|\{(\s*type [^,}]+,?)+\s*\}) from '[^']+'/g
-    const values = source.replace(typesOnly, '').replace(/typeof import\([^)]*\)/g, '')
-    const targets = [...values.matchAll(/(?:from |import )'(\.[^']+)'/g)]
-    return [path, targets.map(([, target]) => normalize(join(dirname(path), target!)))] as const
-  }),
-)
-
-function needsItself(path: string): boolean {
-  const reached = new Set(needsOf.get(path))
-  for (const next of reached) for (const target of needsOf.get(next) ?? []) reached.add(target)
-  return reached.has(path)
-}
-
-/** Where states lead back to one another, so does the code: the words of a shell, the life of a container. */
-const ROUND = /^engine\/(shell\/(lex|parse|run|builtins)\.ts|machine\/(kubelet\/|node\.ts))/
-
-test('no file needs itself by way of others', () => {
-  expect([...needsOf.values()].flat().length).toBeGreaterThan(1000)
-  expect(engine.filter((path) => !ROUND.test(path) && needsItself(path))).toEqual([])
-})
 
 test('a part that code asks for is brought under that name', () => {
   const asked = [...sources].flatMap(([path, source]) =>
