@@ -10,7 +10,7 @@ import { utf8Bytes } from '../std/base64.ts'
 import { isExactNumber } from '../std/exact-number.ts'
 import { goQuote } from '../std/go-text.ts'
 import { type Duplicates, parseJson } from '../std/json.ts'
-import { part } from '../std/part.ts'
+import { readCustom } from './custom/read.ts'
 import { type Decoded, decode, type FieldValidation } from './decode.ts'
 import type { Draft } from './object.ts'
 import type { CustomKind, TypeName } from './schema.ts'
@@ -213,8 +213,6 @@ export function kindChange(value: unknown, expected: Expected): string | undefin
   return `converting (${EVERYWHERE[kind] ?? goNameOf(identity)}) to (${internalName(expected)}): unknown conversion`
 }
 
-const custom = part<typeof import('./custom/custom.ts')>('custom')
-
 type Metadata = { readonly managedFields?: unknown } | null
 
 /** An empty list of owners forgets them all. Decoding drops empty lists, so it is written as one empty entry. */
@@ -242,7 +240,7 @@ export function readAs(
   duplicates?: Duplicates,
 ): Decoded {
   const given = forgettingOwners(value)
-  if (kind) return custom().readCustom(given, kind, mode, duplicates)
+  if (kind) return readCustom(given, kind, mode, duplicates)
   const decoded = decode(given, type, mode, duplicates)
   const error = type === 'apps.v1.DaemonSet' ? (decoded.error ?? uncounted(decoded.object)) : undefined
   return error === undefined ? decoded : { ...decoded, error }

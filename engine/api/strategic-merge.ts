@@ -5,14 +5,11 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/strategicpatch
  */
-import { part } from '../std/part.ts'
+import { goValue } from '../std/go-value.ts'
 import { equalJson } from './equal.ts'
 import { isMap } from './merge-patch.ts'
 import type { Field, FieldType, TypeName } from './schema.ts'
 import { hasType, typeOf } from './schema-table.ts'
-
-/** Only people's patches are wrong, and are told so in Go's words. */
-const goText = part<typeof import('../std/go-value.ts')>('go-values')
 
 type Json = unknown
 type JsonMap = { readonly [key: string]: Json }
@@ -98,7 +95,7 @@ function stripped(value: Json): Json {
 }
 
 const badPatchType = (type: Json, patch: JsonMap): string =>
-  `unknown patch type: ${goText().goValue(type)} in map: ${goText().goValue(patch)}`
+  `unknown patch type: ${goValue(type)} in map: ${goValue(patch)}`
 
 function without(map: JsonMap, key: string): JsonMap {
   const { [key]: _, ...rest } = map
@@ -196,7 +193,7 @@ function mergeValues(original: Json, patch: Json, rule: Rule, trouble: Trouble):
 const keyIn = (item: Json, key: string | undefined): Json => (key === undefined ? item : (item as JsonMap)[key])
 
 const noMergeKey = (item: JsonMap, key: string): string =>
-  `map: ${goText().goValue(item)} does not contain declared merge key: ${key}`
+  `map: ${goValue(item)} does not contain declared merge key: ${key}`
 
 /** Carries out the items that are directives. */
 function specialItems(original: List, patch: List, key: string, trouble: Trouble): readonly [List, List] {
@@ -345,7 +342,7 @@ function checkOrder(patch: List, order: List, key: string | undefined, trouble: 
   if (next < kept.length)
     note(
       trouble,
-      `The order in patch list:\n${goText().goValue(patch)}\n doesn't match $setElementOrder list:\n${goText().goValue(order)}\n`,
+      `The order in patch list:\n${goValue(patch)}\n doesn't match $setElementOrder list:\n${goValue(order)}\n`,
     )
 }
 

@@ -5,12 +5,13 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/versionconverter.go
  */
+
 import { changedSet, removedSet } from '../api/apply/compare.ts'
 import { difference } from '../api/apply/field-set.ts'
 import { type Entries, setOfEntry, withSet } from '../api/apply/managed-fields.ts'
+import { hasStrangeFields } from '../api/custom/custom.ts'
 import type { KubeObject, ManagedFieldsEntry } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
-import { part } from '../std/part.ts'
 import type { Exchange } from './exchange.ts'
 import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 import { asServed, withAllFields } from './versions.ts'
@@ -32,12 +33,10 @@ function afterWrite({ resource, old, object }: Exchange, entry: ManagedFieldsEnt
   return withSet(entry, difference(left, removedSet(before, after, shape)))
 }
 
-const custom = part<typeof import('../api/custom/custom.ts')>('custom')
-
 function isBeyond({ resource, old, object }: Exchange, entry: ManagedFieldsEntry): boolean {
   const kind = versionOf(resource, entry)?.custom
   if (!kind) return false
-  return [old!, object!].some((one) => custom().hasStrangeFields(kind, one))
+  return [old!, object!].some((one) => hasStrangeFields(kind, one))
 }
 
 /** The entries of an object, after the ones who speak other versions have lost what this write takes from them. */

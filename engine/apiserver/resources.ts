@@ -4,7 +4,14 @@
  *
  * Upstream: pkg/controlplane/instance.go
  */
+
 import { ownedShape, type Shape, structShape } from '../api/apply/shape.ts'
+import {
+  resourceOf as customResourceOf,
+  shapeOf as customShapeOf,
+  discovered,
+  ownedShapeOf,
+} from '../api/custom/custom.ts'
 import type { AnyStrategy } from '../api/kind.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
@@ -12,10 +19,7 @@ import { allServed, resourceNameOf } from '../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../etcd/store.ts'
 import { plainFor, strategyFor } from '../kinds/everyday.ts'
-import { part } from '../std/part.ts'
 import { genericStrategy } from './generic-strategy.ts'
-
-const custom = part<typeof import('../api/custom/custom.ts')>('custom')
 
 export interface Resource {
   readonly name: ResourceName
@@ -96,7 +100,7 @@ export const DEFINITIONS: ResourceName = 'customresourcedefinitions.apiextension
 
 /** What a definition makes of its resource, seen in one of its versions; the preferred one when none is named. */
 export const definedResource = (definition: KubeObject, version?: string): Resource | undefined =>
-  custom().resourceOf(definition as CustomResourceDefinition, version)
+  customResourceOf(definition as CustomResourceDefinition, version)
 
 /** Any resource that a server with this store serves. */
 export function resourceIn(store: Store, name: ResourceName, version?: string): Resource | undefined {
@@ -109,14 +113,14 @@ export function resourceIn(store: Store, name: ResourceName, version?: string): 
 /** Every kind in every version that a server with this store serves, as discovery tells of them. */
 export function kindsIn(store: Store): readonly ServedKind[] {
   const definitions = listObjects(store, DEFINITIONS) as readonly CustomResourceDefinition[]
-  return definitions.length === 0 ? allServed() : [...allServed(), ...custom().discovered(definitions)]
+  return definitions.length === 0 ? allServed() : [...allServed(), ...discovered(definitions)]
 }
 
 // ---- shapes ----
 
 export const wholeShapeOf = (served: ServedKind): Shape =>
-  served.custom ? custom().shapeOf(served.custom) : structShape(served.type)
+  served.custom ? customShapeOf(served.custom) : structShape(served.type)
 
 /** Without the parts that nobody owns. */
 export const shapeOf = (served: ServedKind): Shape =>
-  served.custom ? custom().ownedShapeOf(served.custom) : ownedShape(served.type)
+  served.custom ? ownedShapeOf(served.custom) : ownedShape(served.type)

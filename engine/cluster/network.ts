@@ -32,10 +32,10 @@ import { proxyViewOf } from '../node/proxy/proxy-view.ts'
 import { isServing } from '../node/served-request.ts'
 import { HOST, type Machine } from '../node/slice.ts'
 import type { KernelRules } from '../node/turn.ts'
-import { part } from '../std/part.ts'
 import { getSorted, hasSorted, type Sorted, visitSorted } from '../std/sorted.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import { hostBehind } from './balancing.ts'
+import { judging, policedOn } from './network-policies.ts'
 import { atOf, cohortOf, linkName, machineOf, storeOf, type World } from './world.ts'
 
 const NAMES = new WeakMap<object, ReadonlyMap<string, string>>()
@@ -86,8 +86,6 @@ export function placeOfPod(world: World, { machine, pod }: { readonly machine: s
 
 const RANGES = 'servicecidrs.networking.k8s.io'
 
-const policing = part<typeof import('./network-policies.ts')>('network-policies')
-
 const hasPolicies = (world: World): boolean =>
   (getSorted(storeOf(world).collections, 'networkpolicies.networking.k8s.io')?.objects.size ?? 0) > 0
 
@@ -118,7 +116,7 @@ export function machinesOf(world: World): Machines {
     isCut: (from, to) => hasSorted(world.faults.cut, linkName([from, to])),
     draw: atOf(world).draw,
     ...(world.cloud && { outsideRoute: (packet) => hostBehind(world, packet) }),
-    ...(hasPolicies(world) && { judge: policing().judging(world, network) }),
+    ...(hasPolicies(world) && { judge: judging(world, network) }),
   }
 }
 
@@ -127,7 +125,7 @@ export function rulesOf(world: World, name: string): KernelRules {
   const proxy = proxyingOn(world, name)
   const shown = iptablesShown(proxy.mode, proxy.view, proxy.node)
   const tables = machineTables(networkOf(world, name)!, shown)
-  return { tables, proxy, policed: policing().policedOn(world, name) }
+  return { tables, proxy, policed: policedOn(world, name) }
 }
 
 type WithData = { readonly data?: Readonly<Record<string, string>> }

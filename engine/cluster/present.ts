@@ -5,15 +5,15 @@
  * Upstream: pkg/kubelet/nodelease, which writes this every ten seconds
  * Left out: watches tell of what was written, so a Lease's renewals show when it is read again.
  */
+
 import type { KubeObject } from '../api/object.ts'
 import type { Lease, Node } from '../api/types.generated.ts'
 import type { AtServer } from '../apiserver/server.ts'
 import { leaseAsOf, nodeAsOf } from '../node/heartbeat.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
+import { answerInstead } from './aggregated.ts'
 import type { World } from './world.ts'
-
-const metrics = part<typeof import('./aggregated.ts')>('metrics')
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
 
@@ -23,7 +23,7 @@ const NODE_LEASES = 'kube-node-lease'
 export const lentBy = (world: World): Pick<AtServer, 'present' | 'behind' | 'runs'> => ({
   present: presentIn(world),
   runs: (program) => isRunning(world, program),
-  behind: (question) => metrics().answerInstead(world, question),
+  behind: (question) => answerInstead(world, question),
 })
 
 /** On any machine, where the control plane runs on machines. */

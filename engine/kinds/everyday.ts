@@ -2,10 +2,10 @@
  * The kinds that every cluster has objects of, or that one meets first. All others are in index.ts, which is loaded with the first request
  * for one of them.
  */
+
 import type { AnyStrategy } from '../api/kind.ts'
 import type { ResourceName } from '../api/object.ts'
 import { alike } from '../std/alike.ts'
-import { part } from '../std/part.ts'
 import { deploymentKind } from './apps/deployment/kind.ts'
 import { replicaSetKind } from './apps/replicaset/kind.ts'
 import { leaseKind } from './coordination/lease/kind.ts'
@@ -19,11 +19,11 @@ import { secretKind } from './core/secret/kind.ts'
 import { serviceKind } from './core/service/kind.ts'
 import { serviceAccountKind } from './core/serviceaccount/kind.ts'
 import { endpointSliceKind } from './discovery/endpointslice/kind.ts'
+import { seldomStrategy } from './index.ts'
+import { plainKind } from './plain.ts'
 import { clusterRoleKind, roleKind } from './rbac/role/kind.ts'
 import { clusterRoleBindingKind, roleBindingKind } from './rbac/rolebinding/kind.ts'
 import { priorityClassKind } from './scheduling/priorityclass/kind.ts'
-
-const seldom = part<typeof import('./index.ts')>('kinds')
 
 /** Each strategy is written for its own type; the registry forgets which, and gives each only its own objects. */
 const EVERYDAY = alike([
@@ -53,8 +53,8 @@ const byResource: ReadonlyMap<ResourceName, AnyStrategy> = new Map(EVERYDAY.map(
 const IP_ADDRESSES: ResourceName = 'ipaddresses.networking.k8s.io'
 
 export const strategyFor = (resource: ResourceName): AnyStrategy | undefined =>
-  byResource.get(resource) ?? (resource === IP_ADDRESSES ? undefined : seldom().seldomStrategy(resource))
+  byResource.get(resource) ?? (resource === IP_ADDRESSES ? undefined : seldomStrategy(resource))
 
 /** What is known of a kind without a strategy, beyond its schema. */
 export const plainFor = (resource: ResourceName): Partial<AnyStrategy> | undefined =>
-  resource === IP_ADDRESSES ? undefined : seldom().plainKind(resource)
+  resource === IP_ADDRESSES ? undefined : plainKind(resource)

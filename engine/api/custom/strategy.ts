@@ -5,7 +5,6 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go
  */
 
-import { part } from '../../std/part.ts'
 import { equalJson } from '../equal.ts'
 import type { AnyStrategy } from '../kind.ts'
 import type { Draft, KubeObject } from '../object.ts'
@@ -23,6 +22,7 @@ import { embeddedProblems, listProblems } from './invariants.ts'
 import { schemaProblems } from './match.ts'
 import { pruned } from './prune.ts'
 import { known, schemaOf } from './read.ts'
+import { ruleProblems } from './rules.ts'
 import { scaleProblems } from './scale.ts'
 
 type Custom = KubeObject & Draft
@@ -107,15 +107,10 @@ const BLOCKING: readonly Problem['type'][] = [
   'FieldValueTypeInvalid',
 ]
 
-const language = part<typeof import('../expressions/expressions.ts')>('expressions')
-
 function withRules(problems: readonly Problem[], schema: Schema, object: Custom, before?: Before): readonly Problem[] {
   if (!hasRules(schema)) return problems
   const isBlocked = problems.some(({ type }) => BLOCKING.includes(type))
-  return [
-    ...problems,
-    ...(isBlocked ? [invalid('<nil>', null, NOT_CHECKED)] : language().ruleProblems(object, schema, before)),
-  ]
+  return [...problems, ...(isBlocked ? [invalid('<nil>', null, NOT_CHECKED)] : ruleProblems(object, schema, before))]
 }
 
 /** Problems of the status alone, told from the object. */

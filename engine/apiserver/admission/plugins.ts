@@ -4,6 +4,7 @@
  * Upstream: pkg/kubeapiserver/options/plugins.go
  * Left out: what certificate requests may say of their subject, and those plugins that are off unless asked for.
  */
+
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Collection, collectionOf } from '../../etcd/store.ts'
@@ -16,6 +17,7 @@ import type { Admission } from './admission.ts'
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts'
 import { namespaceLifecycle } from './namespace-lifecycle.ts'
 import { podTopologyLabels } from './pod-topology-labels.ts'
+import { look } from './policies/policies.ts'
 import { defaultPriorityClass, keptPriority, podPriority, systemPriorityClass } from './priority.ts'
 import { serviceAccount } from './service-account.ts'
 import { storageObjectInUseProtection } from './storage-object-in-use-protection.ts'
@@ -121,14 +123,12 @@ const podSecurity: Admission = {
       : exchange,
 }
 
-export const policies = part<typeof import('./policies/policies.ts')>('policies')
-
 /** The policies and webhooks of users that only look; those that change something are asked when all others have. See stages/admit.ts */
 const usersPolicies: Admission = {
   name: 'ValidatingAdmissionPolicy',
   operations: ['create', 'update'],
   subresources: 'any',
-  validate: (exchange, server, at) => (server.isGuarded ? policies().look(exchange, at) : exchange),
+  validate: (exchange, server, at) => (server.isGuarded ? look(exchange, at) : exchange),
 }
 
 const resourceQuota: Admission = {

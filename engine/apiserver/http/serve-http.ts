@@ -5,13 +5,15 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/config.go (the handler chain), endpoints/handlers
  * Left out: OPTIONS and CONNECT, compression, the streams of exec and port-forward.
  */
+
+import { versionWarnings } from '../../api/custom/custom.ts'
 import type { Draft } from '../../api/object.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { IncludeObject } from '../../api/table.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { randomUid } from '../../std/draw.ts'
-import { part } from '../../std/part.ts'
 import { formatYaml } from '../../std/yaml.ts'
+import { converting } from '../admission/policies/conversion.ts'
 import { lookingAtPolicy } from '../bootstrap/look.ts'
 import { handle } from '../handle.ts'
 import { isAllowed } from '../permission.ts'
@@ -89,11 +91,8 @@ const DEPRECATED: Readonly<Record<string, string>> = {
   'v1 ComponentStatus': 'v1 ComponentStatus is deprecated in v1.19+',
 }
 
-const policies = part<typeof import('../admission/policies/policies.ts')>('policies')
-const custom = part<typeof import('../../api/custom/custom.ts')>('custom')
-
 const deprecation = ({ served, resource }: Route): readonly string[] => {
-  if (served.custom) return custom().versionWarnings(served, resource.versions)
+  if (served.custom) return versionWarnings(served, resource.versions)
   const text = served.group === '' ? DEPRECATED[`${served.version} ${served.kind}`] : undefined
   return text ? [text] : []
 }
@@ -130,7 +129,7 @@ function serveRoute(server: ApiServer, request: Request, route: Route, url: Url,
   if (form.transform === 'Table' && !INCLUDES.includes(include)) return [server, refused(badInclude(include), form)]
   const plainly = () => mindful(server, handle(server, request, at), request, at)
   const isConverted = route.resource.stored.custom?.asksWebhook === true
-  const [next, response] = isConverted ? policies().converting(server, request, at, plainly) : plainly()
+  const [next, response] = isConverted ? converting(server, request, at, plainly) : plainly()
   return [next, responded(response, route, url, form, at)]
 }
 

@@ -4,9 +4,11 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission, pkg/kubeapiserver/options/plugins.go
  */
+
 import { isStatus, type Status } from '../../api/status.ts'
 import { remembered } from '../../std/remembered.ts'
-import { type Admission, type AdmissionOperation, PLUGINS, policies } from '../admission/plugins.ts'
+import { type Admission, type AdmissionOperation, PLUGINS } from '../admission/plugins.ts'
+import { change } from '../admission/policies/policies.ts'
 import type { Exchange, Stage } from '../exchange.ts'
 import type { Resource } from '../resources.ts'
 import type { ApiServer, AtServer } from '../server.ts'
@@ -69,7 +71,7 @@ export const admit: Stage = (exchange, server, at) => {
   const permitted = exchange.request.trusted ? exchange : requests().STAGES.restrictNode(exchange, server, at)
   const admitted = isStatus(permitted) ? permitted : through('mutate', permitted, server, at)
   if (!server.isGuarded || isStatus(admitted)) return admitted
-  return policies().change(admitted, (given) => through('mutate', given, server, at), at)
+  return change(admitted, (given) => through('mutate', given, server, at), at)
 }
 
 /** The second round only looks. */

@@ -2,6 +2,7 @@
  * Clusters that have a name, so that a link, a command line or a lesson can ask for one: each with its machines ready and a home
  * directory with something in it to begin with. The same name and the same seed give the same world.
  */
+
 import { part } from '../../std/part.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import { settle } from '../run.ts'
@@ -9,8 +10,8 @@ import type { World } from '../world.ts'
 import { ADD_ONS } from './add-ons.ts'
 import { newCluster, nodes } from './cluster.ts'
 import { GUESTBOOK, HELLO, WEB } from './home-files.ts'
+import { cloudCluster } from './in-cloud.ts'
 
-const provider = part<typeof import('../provider.ts')>('cloud')
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
 
 export interface Preset {
@@ -57,5 +58,5 @@ export function presetWorld(name: string, seed: number, now: Millis = 0): World 
   if (bare) return controlPlane().bareMachines({ seed, workers, files, now, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes) return controlPlane().stackedCluster({ seed, controlPlanes, workers, files, now })
   const shape = { seed, machines: nodes(workers), files, now }
-  return inCloud ? provider().cloudCluster(shape) : settle(newCluster(shape), now + minutes(5))
+  return inCloud ? cloudCluster(shape) : settle(newCluster(shape), now + minutes(5))
 }

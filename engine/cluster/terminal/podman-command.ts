@@ -1,11 +1,10 @@
 /** `podman` and `docker` at the learner's own computer. What is pushed, every machine can fetch. */
+
 import type { Shelf } from '../../node/podman/podman.ts'
+import { podman } from '../../node/podman/podman.ts'
 import type { Command } from '../../shell/command.ts'
-import { part } from '../../std/part.ts'
 import { setSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
-
-const code = part<typeof import('../../node/podman/podman.ts')>('podman')
 
 interface Desk {
   world: World
@@ -32,6 +31,6 @@ export function podmanCommand(desk: Desk): Command {
   }
   return {
     about: 'Build images and push them to a registry: podman build -t NAME .',
-    run: (state, input, host) => code().podman(state as never, input, host, shelfOf(desk.world), keep),
+    run: (state, input, host) => podman(state as never, input, host, shelfOf(desk.world), keep),
   }
 }

@@ -3,29 +3,28 @@
  *
  * Upstream: pkg/controller/validatingadmissionpolicystatus/controller.go
  */
+
+import { discovered } from '../../api/custom/custom.ts'
+import { typeWarnings } from '../../api/expressions/check-types.ts'
 import type { Key } from '../../api/object.ts'
 import { allServed } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition, ValidatingAdmissionPolicy } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { part } from '../../std/part.ts'
 import { asking } from '../ask.ts'
 
 const POLICIES = 'validatingadmissionpolicies.admissionregistration.k8s.io'
 const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io'
 
-const language = part<typeof import('../../api/expressions/expressions.ts')>('expressions')
-const custom = part<typeof import('../../api/custom/custom.ts')>('custom')
-
 function servedIn(view: View) {
   const definitions = view.list<CustomResourceDefinition>(DEFINITIONS)
-  return definitions.length === 0 ? allServed() : [...allServed(), ...custom().discovered(definitions)]
+  return definitions.length === 0 ? allServed() : [...allServed(), ...discovered(definitions)]
 }
 
 function reconcile(view: View, name: Key): readonly Command[] {
   const policy = view.get<ValidatingAdmissionPolicy>(POLICIES, name)
   const observedGeneration = policy?.metadata.generation ?? 0
   if (!policy?.spec || policy.status?.observedGeneration === observedGeneration) return []
-  const expressionWarnings = language().typeWarnings(policy.spec, servedIn(view))
+  const expressionWarnings = typeWarnings(policy.spec, servedIn(view))
   const body = {
     apiVersion: 'admissionregistration.k8s.io/v1',
     kind: 'ValidatingAdmissionPolicy',

@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/admissionregistration/validation/validation.go
  */
+import { conditionsOf, readPolicy } from '../../api/expressions/policy.ts'
 import { pathSegment } from '../../api/path-segment.ts'
 import type { Problem } from '../../api/problem.ts'
 import type {
@@ -51,7 +52,6 @@ import { labelSelector } from '../../api/validate/selectors.ts'
 import { reviewVersions, webhookClient } from '../../api/validate/webhook-clients.ts'
 import { isProblem, parseJsonPath } from '../../lang/jsonpath/jsonpath.ts'
 import { byteLength } from '../../std/byte-length.ts'
-import { part } from '../../std/part.ts'
 
 /** A star says everything, so it stands alone. */
 const starAlone = (what: string): Check<readonly string[]> =>
@@ -109,8 +109,6 @@ const matching = all<MatchResources>(
   at('excludeResourceRules', each(namedRule)),
 )
 
-const language = part<typeof import('../../api/expressions/expressions.ts')>('expressions')
-
 /** What is wrong with expressions, by their place. */
 type Said = ReadonlyMap<string, Problem>
 
@@ -131,7 +129,7 @@ const MOST_CONDITIONS = 64
 const conditions =
   (given?: Said): Check<readonly MatchCondition[]> =>
   (list, path) => {
-    const said = given ?? (list.length > 0 ? saidOf(language().conditionsOf(list, path)) : NOTHING)
+    const said = given ?? (list.length > 0 ? saidOf(conditionsOf(list, path)) : NOTHING)
     const condition = all<MatchCondition>(need('expression', readable(said)), need('name', like(qualifiedName)))
     return [
       ...fewItems(MOST_CONDITIONS)(list, path),
@@ -314,7 +312,7 @@ const annotations =
 const NOTHING_SAID = 'validations or auditAnnotations must contain at least one item'
 
 export function validateValidatingPolicy({ metadata, spec = {} }: ValidatingAdmissionPolicy): readonly Problem[] {
-  const read = language().readPolicy(spec)
+  const read = readPolicy(spec)
   const said = saidOf([
     ...read.conditions,
     ...read.variables,
@@ -377,7 +375,7 @@ const mutation = (said: Said): Check<Mutation> =>
   first(need<Mutation, 'patchType'>('patchType', oneOf(...Object.keys(FORMS))), change(said))
 
 export function validateMutatingPolicy({ spec = {} }: MutatingAdmissionPolicy): readonly Problem[] {
-  const { conditions: asked, variables, mutations } = language().readPolicy(spec)
+  const { conditions: asked, variables, mutations } = readPolicy(spec)
   const said = saidOf([...asked, ...variables, ...mutations])
   return [
     ...common(said, changing)(spec, 'spec'),

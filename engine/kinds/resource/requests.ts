@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
+import { selectorMistake } from '../../api/expressions/device.ts'
 import type {
   Device,
   DeviceClaim,
@@ -19,7 +20,6 @@ import type {
 import { all, at, type Check, each, FINE, itemsOf, join, like, must, oneOf } from '../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain, labelValue, patternText, qualifiedName } from '../../api/validate/formats.ts'
 import { duplicate, invalid, required, tooLong } from '../../api/validate/problems.ts'
-import { part } from '../../std/part.ts'
 
 export const positive: Check<number> = must((value) => value > 0, 'must be greater than zero')
 
@@ -101,13 +101,10 @@ const fullAttributeName: Check<string> = (name, path) => [
     : [invalid(path, name, 'a fully qualified name must be a domain and a name separated by a slash')]),
 ]
 
-/** Whether an expression can be understood is not looked at. */
-const language = part<typeof import('../../api/expressions/expressions.ts')>('expressions')
-
 export const selector: Check<DeviceSelector | null> = (one, path) => {
   if (!one?.cel) return [required(`${path}.cel`)]
   const { expression = '' } = one.cel
-  const mistake = language().selectorMistake(expression)
+  const mistake = selectorMistake(expression)
   return mistake === undefined ? FINE : [invalid(`${path}.cel.expression`, expression, mistake)]
 }
 

@@ -3,16 +3,16 @@
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel
  */
+import { quantityOfText, versionOfText } from '../../api/expressions/amounts.ts'
+import { selects } from '../../api/expressions/device.ts'
 import type { DeviceAttribute, DeviceSelector } from '../../api/types.generated.ts'
 import type { Value } from '../../lang/cel/values.ts'
-import { part } from '../../std/part.ts'
+import { isFailed } from '../../lang/cel/values.ts'
 import type { Refusal } from '../refusal.ts'
 import type { Item } from './device-stock.ts'
 
-const language = part<typeof import('../../api/expressions/expressions.ts')>('expressions')
-
 function attributeValue({ int, bool, string, version }: DeviceAttribute): Value {
-  if (version !== undefined) return language().versionOfText(version)
+  if (version !== undefined) return versionOfText(version)
   return int === undefined ? (bool ?? string ?? null) : BigInt(int)
 }
 
@@ -39,7 +39,7 @@ function described({ device, slice }: Item, selectors: readonly Selector[]): Val
   return new Map<Value, Value>([
     ['driver', driver],
     ['attributes', byDomain(device.attributes ?? {}, driver, asked, attributeValue)],
-    ['capacity', byDomain(device.capacity ?? {}, driver, asked, ({ value }) => language().quantityOfText(value))],
+    ['capacity', byDomain(device.capacity ?? {}, driver, asked, ({ value }) => quantityOfText(value))],
     ['allowMultipleAllocations', device.allowMultipleAllocations ?? false],
   ])
 }
@@ -64,8 +64,8 @@ export const selectorsOf = (owner: string, selectors: readonly DeviceSelector[] 
 export function matches(item: Item, selectors: readonly Selector[]): boolean | Refusal {
   const device = described(item, selectors)
   for (const { whose, expression } of selectors) {
-    const answer = language().selects(expression, device)
-    if (language().isFailed(answer)) return failed(`${whose}: CEL runtime error: ${answer.mistake}`)
+    const answer = selects(expression, device)
+    if (isFailed(answer)) return failed(`${whose}: CEL runtime error: ${answer.mistake}`)
     if (answer !== true) return false
   }
   return true

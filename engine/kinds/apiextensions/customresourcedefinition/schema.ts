@@ -3,15 +3,14 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go (OpenAPISchema)
  */
+import { unfitRules } from '../../../api/custom/budget.ts'
+import { defaultProblems } from '../../../api/custom/defaults.ts'
+import { fieldAt } from '../../../api/custom/selectable.ts'
 import type { Problem } from '../../../api/problem.ts'
 import type { JSONSchemaProps, ValidationRule } from '../../../api/types.generated.ts'
 import { type Check, FINE, itemsOf, oneOf } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
-import { part } from '../../../std/part.ts'
 import { below, isSchema, structuralProblems, unsupportedIn } from './structural.ts'
-
-const custom = part<typeof import('../../../api/custom/custom.ts')>('custom')
-const language = part<typeof import('../../../api/expressions/expressions.ts')>('expressions')
 
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string']
 
@@ -195,9 +194,7 @@ function ruleField({ fieldPath = '' }: ValidationRule, path: string, schema: JSO
   return [
     ...(fieldPath.trim() ? FINE : [invalid(path, fieldPath, 'must be non-empty if specified')]),
     ...(BROKEN.test(fieldPath) ? [invalid(path, fieldPath, 'must not contain line breaks')] : FINE),
-    ...(typeof custom().fieldAt(schema, fieldPath) === 'string'
-      ? [invalid(path, fieldPath, 'must be a valid path')]
-      : FINE),
+    ...(typeof fieldAt(schema, fieldPath) === 'string' ? [invalid(path, fieldPath, 'must be a valid path')] : FINE),
   ]
 }
 
@@ -255,9 +252,9 @@ export const schemaProblems: Check<JSONSchemaProps> = (schema, path) => {
   const found = [
     ...(schema.nullable ? [forbidden(`${path}.nullable`, 'nullable cannot be true at the root')] : FINE),
     ...structural,
-    ...(isStructural ? custom().defaultProblems(schema, path, true) : FINE),
+    ...(isStructural ? defaultProblems(schema, path, true) : FINE),
     ...words(schema, path, { isRoot: true, inMetadata: false }),
   ]
   if (found.length > 0) return found
-  return unsupported === undefined ? language().unfitRules(schema, path) : [invalid(path, '', unsupported)]
+  return unsupported === undefined ? unfitRules(schema, path) : [invalid(path, '', unsupported)]
 }

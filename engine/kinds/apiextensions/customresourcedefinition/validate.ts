@@ -5,7 +5,9 @@
  * Left out: whether the paths of columns and of scale lead to fields of the schema.
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  */
+
 import { hasCondition } from '../../../api/custom/conditions.ts'
+import { selectable } from '../../../api/custom/selectable.ts'
 import { equalJson } from '../../../api/equal.ts'
 import type { Problem } from '../../../api/problem.ts'
 import type {
@@ -35,7 +37,6 @@ import {
 import { dns1035Label, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { reviewVersions, webhookClient } from '../../../api/validate/webhook-clients.ts'
-import { part } from '../../../std/part.ts'
 import { ONLY_AT_ROOT, printedSchema, printedVersion, saysTooMuch } from './inside.ts'
 import { schemaProblems } from './schema.ts'
 import { below } from './structural.ts'
@@ -105,8 +106,6 @@ interface Part {
   readonly check: (version: Version, path: string) => readonly Problem[]
 }
 
-const custom = part<typeof import('../../../api/custom/custom.ts')>('custom')
-
 const ONLY_OBJECT =
   'only "object" is allowed as the type at the root of the schema if the status subresource is enabled'
 
@@ -144,7 +143,7 @@ const PARTS: readonly Part[] = [
     field: 'selectableFields',
     shared: 'selectableFields',
     own: 'selectableFields',
-    check: (version, path) => (version.selectableFields?.length ? custom().selectable(version, path) : FINE),
+    check: (version, path) => (version.selectableFields?.length ? selectable(version, path) : FINE),
   },
 ]
 

@@ -5,6 +5,7 @@
  *
  * Upstream: pkg/apis/core/v1/defaults.go
  */
+
 import { roundedAmounts } from '../../../api/amounts.ts'
 import { every, type Fill, filling, type Inner, inTurn, once, withField } from '../../../api/filling.ts'
 import type {
@@ -27,9 +28,9 @@ import type {
   Volume,
   VolumeProjection,
 } from '../../../api/types.generated.ts'
-import { part } from '../../../std/part.ts'
 import { defaultClaimSpec } from '../persistentvolumeclaim/defaults.ts'
 import { pullPolicyOf } from './image-name.ts'
+import { withResourcesOfAll } from './resources-of-all.ts'
 
 const FILE_MODE = 0o644
 
@@ -174,10 +175,8 @@ const hostPort = once(
 
 const hostPorts = filling<PodSpec>({}, { containers: every(hostPort), initContainers: every(hostPort) })
 
-const ofAll = part<typeof import('./resources-of-all.ts')>('pod-resources')
-
 /** What a Pod asks for as a whole follows from its containers where nobody says it, also after these were changed. */
-export const withWhole = (spec: PodSpec): PodSpec => (spec.resources ? ofAll().withResourcesOfAll(spec) : spec)
+export const withWhole = (spec: PodSpec): PodSpec => (spec.resources ? withResourcesOfAll(spec) : spec)
 
 const podOnly = inTurn<PodSpec>(
   filling<PodSpec>(

@@ -4,22 +4,23 @@
  *
  * Upstream: pkg/registry/core/pod/strategy.go, pkg/api/pod/util.go
  */
+
 import { filling, withField } from '../../../api/filling.ts'
 import type { KindContext } from '../../../api/kind.ts'
 import type { Pod, PodSpec, PodStatus } from '../../../api/types.generated.ts'
-import { part } from '../../../std/part.ts'
+import { withAppArmor } from './app-armor.ts'
 import { type QualityOfService, qualityOfService } from './quality-of-service.ts'
-
-const seldom = part<typeof import('./seldom.ts')>('pod-wishes')
+import * as seldomModule from './seldom.ts'
+import { behindGates, throughEphemeral, throughResize } from './seldom.ts'
 
 /** Keys of labels become expressions once, when the Pod is born: its labels may change later, its wishes not. */
 const withLabelKeys = (spec: PodSpec, labels: Pod['metadata']['labels']): PodSpec =>
-  labels && (spec.affinity || spec.topologySpreadConstraints) ? seldom().withLabelKeys(spec, labels) : spec
+  labels && (spec.affinity || spec.topologySpreadConstraints) ? seldomModule.withLabelKeys(spec, labels) : spec
 
 /** What few Pods say in annotations is kept in their fields. */
 export const withProfiles = (pod: Pod): Pod =>
   Object.keys(pod.metadata.annotations ?? {}).some((name) => name.startsWith('container.apparmor'))
-    ? seldom().withAppArmor(pod)
+    ? withAppArmor(pod)
     : pod
 
 /** All new Pods of a class share their status. */
@@ -36,7 +37,7 @@ const withGrace = (spec: PodSpec): PodSpec =>
 export function preparePodCreate(pod: Pod, { now }: Pick<KindContext, 'now'>): Pod {
   const spec = pod.spec && withGrace(withLabelKeys(pod.spec, pod.metadata.labels))
   const fresh = FRESH[qualityOfService(pod)]
-  const status = spec?.schedulingGates?.length ? seldom().behindGates(fresh, now) : fresh
+  const status = spec?.schedulingGates?.length ? behindGates(fresh, now) : fresh
   return withField(withField(pod, 'spec', spec), 'status', status)
 }
 
@@ -54,8 +55,8 @@ type Door = (pod: Pod, old: Pod) => Pod
 
 const DOORS: Readonly<Record<string, Door>> = {
   status: throughStatus,
-  resize: (pod, old) => seldom().throughResize(pod, old),
-  ephemeralcontainers: (pod, old) => seldom().throughEphemeral(pod, old),
+  resize: (pod, old) => throughResize(pod, old),
+  ephemeralcontainers: (pod, old) => throughEphemeral(pod, old),
 }
 
 /** What a door does not lead to stays as it was. */
