@@ -8,21 +8,14 @@ import { evaluate } from './arithmetic.ts'
 import { withList } from './arrays.ts'
 import { absolutePath, type FileFailure, isFileFailure } from './command.ts'
 import { formatted } from './format.ts'
+import type { Work } from './interpreter/context.ts'
+import { endTask } from './interpreter/exit.ts'
+import { complain, write } from './interpreter/pipes.ts'
+import { isRunning, jobsOf, startShell } from './interpreter/tasks.ts'
+import { exportedVariables, setVariable, variable } from './interpreter/variables.ts'
 import { type Invocation, readInvocation } from './invocation.ts'
 import { parseScript } from './parse.ts'
-import {
-  complain,
-  endTask,
-  exportedVariables,
-  isRunning,
-  jobsOf,
-  setVariable,
-  startCommand,
-  startShell,
-  variable,
-  type Work,
-  write,
-} from './run.ts'
+import { runText } from './run-text.ts'
 import type { ShellOptions, Task } from './state.ts'
 import { testArguments } from './test-words.ts'
 
@@ -32,19 +25,6 @@ export type Builtin = (
   args: readonly string[],
   assignments: Readonly<Record<string, string>>,
 ) => number | undefined
-
-export function runText(work: Work, task: Task, text: string, positional?: readonly string[]): number | undefined {
-  const parsed = parseScript(text)
-  if ('script' in parsed) {
-    if (positional) task.frames.push({ is: 'call', positional: task.scope.positional, locals: {} })
-    if (positional) task.scope.positional = positional
-    task.frames.push({ is: 'script', script: parsed.script, item: 0, pipeline: 0 })
-    task.scope.lastCode = 0
-    return undefined
-  }
-  complain(work, task, 'error' in parsed ? parsed.error : 'syntax error: unexpected end of file')
-  return 2
-}
 
 const source: Builtin = (work, task, [path, ...args]) => {
   if (path === undefined) {
@@ -222,6 +202,7 @@ const testAs =
   }
 
 const test = testAs('test')
+
 const between = testAs('[')
 
 const bracket: Builtin = (work, task, args) => {
@@ -291,7 +272,7 @@ function startWithout(
 ): undefined {
   const { [args[0] ?? '']: _shadowed, ...functions } = task.scope.functions
   task.scope.functions = functions
-  startCommand(work, task, args, assignments)
+  work.startCommand(work, task, args, assignments)
 }
 
 /** No program stands in two places, so `-a` finds no more. */
@@ -470,7 +451,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   exec: (work, task, args, assignments) => {
     if (args.length === 0) return 0
     task.frames = []
-    startCommand(work, task, args, assignments)
+    work.startCommand(work, task, args, assignments)
     return undefined
   },
   read,

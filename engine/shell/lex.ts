@@ -2,7 +2,6 @@
  * The letters of a script made into words, operators and line ends. Words keep what was quoted, because that decides what is
  * split and what is matched against file names.
  */
-import { parseScript } from './parse.ts'
 import type { Operation, Script, Word, WordPart } from './syntax.ts'
 
 export type Token =
@@ -55,7 +54,13 @@ interface Pending {
   readonly quoted: boolean
 }
 
+/** Parses the script inside a command substitution. The parser passes itself, because it imports this file. */
+export type ScriptParser = (
+  text: string,
+) => { readonly script: Script } | { readonly error: string } | typeof INCOMPLETE
+
 interface Reader {
+  readonly parseScript: ScriptParser
   readonly text: string
   at: number
   line: number
@@ -169,7 +174,7 @@ function skipQuoted(text: string, from: number): number {
 }
 
 /** `$(<FILE)` is what is in that file. */
-function scriptOf(text: string): Script {
+function scriptOf(parseScript: ScriptParser, text: string): Script {
   const parsed = parseScript(text.replace(/^\s*<(?![<(])/, 'cat <'))
   if ('error' in parsed) throw syntaxProblem(parsed.error)
   if ('incomplete' in parsed) throw INCOMPLETE
@@ -192,14 +197,18 @@ function readExpansion(reader: Reader, parts: WordPart[], quoted: boolean): void
 
 function readBackQuoted(reader: Reader, parts: WordPart[], quoted: boolean): void {
   const end = skipQuoted(reader.text, reader.at)
-  parts.push({ is: 'substitution', script: scriptOf(reader.text.slice(reader.at + 1, end)), quoted })
+  parts.push({
+    is: 'substitution',
+    script: scriptOf(reader.parseScript, reader.text.slice(reader.at + 1, end)),
+    quoted,
+  })
   reader.at = end + 1
 }
 
 function readSubstitution(reader: Reader, parts: WordPart[], quoted: boolean): void {
   const isFile = isFileOfOutput(reader)
   const end = closing(reader.text, reader.at + 2, '(', ')')
-  const script = scriptOf(reader.text.slice(reader.at + 2, end))
+  const script = scriptOf(reader.parseScript, reader.text.slice(reader.at + 2, end))
   parts.push({ is: 'substitution', script, quoted: quoted || isFile, ...(isFile && { isFile }) })
   reader.at = end + 1
 }
@@ -210,21 +219,21 @@ const isFileOfOutput = (reader: Reader): boolean => startsWith(reader, '<(')
 function readArithmetic(reader: Reader, parts: WordPart[], quoted: boolean): void {
   const end = closing(reader.text, reader.at + 3, '(', ')')
   if (reader.text.charAt(end + 1) !== ')') return readSubstitution(reader, parts, quoted)
-  parts.push({ is: 'arithmetic', text: quotedWord(reader.text.slice(reader.at + 3, end)), quoted })
+  parts.push({ is: 'arithmetic', text: quotedWord(reader.parseScript, reader.text.slice(reader.at + 3, end)), quoted })
   reader.at = end + 2
 }
 
 /** A text in which only expansions are special, as in a here-document. */
-export function quotedWord(text: string): Word {
+export function quotedWord(parseScript: ScriptParser, text: string): Word {
   const parts: WordPart[] = []
-  readUntil({ text, at: 0, line: 1 }, parts, '', false)
+  readUntil({ text, at: 0, line: 1, parseScript }, parts, '', false)
   return parts
 }
 
 /** A word that stands alone as text: the part behind `:-` in a parameter. */
-function innerWord(text: string, quoted: boolean): Word {
-  if (quoted) return quotedWord(text)
-  const reader = { text, at: 0, line: 1 }
+function innerWord(parseScript: ScriptParser, text: string, quoted: boolean): Word {
+  if (quoted) return quotedWord(parseScript, text)
+  const reader = { text, at: 0, line: 1, parseScript }
   const parts: WordPart[] = []
   while (reader.at < text.length) readPart(reader, parts)
   return parts
@@ -232,7 +241,7 @@ function innerWord(text: string, quoted: boolean): Word {
 
 const OPERATION = /^(:?[-=?+]|##?|%%?|\/\/?|\^\^?|,,?|:)/
 
-function operationOf(text: string, quoted: boolean): Operation | undefined {
+function operationOf(parseScript: ScriptParser, text: string, quoted: boolean): Operation | undefined {
   const kind = OPERATION.exec(text)?.[1]
   if (!kind) return undefined
   const rest = text.slice(kind.length)
@@ -241,40 +250,40 @@ function operationOf(text: string, quoted: boolean): Operation | undefined {
     return {
       kind: 'slice',
       colon: false,
-      word: quotedWord(offset),
-      ...(length !== undefined && { second: quotedWord(length) }),
+      word: quotedWord(parseScript, offset),
+      ...(length !== undefined && { second: quotedWord(parseScript, length) }),
     }
   }
   if (kind.startsWith('/')) {
     const slash = rest.indexOf('/')
     const pattern = slash < 0 ? rest : rest.slice(0, slash)
-    const second = innerWord(slash < 0 ? '' : rest.slice(slash + 1), quoted)
-    return { kind: kind as '/', colon: false, word: innerWord(pattern, quoted), second }
+    const second = innerWord(parseScript, slash < 0 ? '' : rest.slice(slash + 1), quoted)
+    return { kind: kind as '/', colon: false, word: innerWord(parseScript, pattern, quoted), second }
   }
-  return { kind: kind.replace(':', '') as '-', colon: kind.startsWith(':'), word: innerWord(rest, quoted) }
+  return { kind: kind.replace(':', '') as '-', colon: kind.startsWith(':'), word: innerWord(parseScript, rest, quoted) }
 }
 
 const ELEMENT = /^([#!]?)([A-Za-z_]\w*)\[([^\]]+)\]/
 
 /** `${name[2]}`, `${name[@]}`, `${#name[@]}`, `${!name[@]}`. */
-function elementIn(inside: string, quoted: boolean): WordPart | undefined {
+function elementIn(parseScript: ScriptParser, inside: string, quoted: boolean): WordPart | undefined {
   const [whole = '', mark, name = '', index = ''] = ELEMENT.exec(inside) ?? []
   if (whole === '') return undefined
-  const operation = mark === '#' ? LENGTH : operationOf(inside.slice(whole.length), quoted)
+  const operation = mark === '#' ? LENGTH : operationOf(parseScript, inside.slice(whole.length), quoted)
   const wanted = { ...(operation && { operation }), ...(mark === '!' && { keys: true as const }) }
-  return { is: 'parameter', name, quoted, index: quotedWord(index), ...wanted }
+  return { is: 'parameter', name, quoted, index: quotedWord(parseScript, index), ...wanted }
 }
 
 function readBraced(reader: Reader, parts: WordPart[], quoted: boolean): void {
   const end = closing(reader.text, reader.at + 2, '{', '}')
   const inside = reader.text.slice(reader.at + 2, end)
   reader.at = end + 1
-  const element = elementIn(inside, quoted)
+  const element = elementIn(reader.parseScript, inside, quoted)
   if (element) return void parts.push(element)
   const length = /^#([A-Za-z_]\w*|[0-9@*])$/.exec(inside)
   if (length) return void parts.push({ is: 'parameter', name: length[1]!, quoted, operation: LENGTH })
   const name = /^([A-Za-z_]\w*|[0-9]+|[@*#?$!-])/.exec(inside)?.[0]
-  const operation = name === undefined ? undefined : operationOf(inside.slice(name.length), quoted)
+  const operation = name === undefined ? undefined : operationOf(reader.parseScript, inside.slice(name.length), quoted)
   if (name === undefined || (inside.length > name.length && !operation))
     throw syntaxProblem(`\${${inside}}: bad substitution`)
   parts.push({ is: 'parameter', name, quoted, ...(operation && { operation }) })
@@ -334,7 +343,7 @@ function readHereDocuments(reader: Reader, pending: Pending[], tokens: Token[]):
       lines.push(`${line}\n`)
     }
     const text = lines.join('')
-    const word: Word = quoted ? [{ is: 'text', text, quoted: true }] : quotedWord(text)
+    const word: Word = quoted ? [{ is: 'text', text, quoted: true }] : quotedWord(reader.parseScript, text)
     tokens[token] = { ...(tokens[token] as Extract<Token, { is: 'word' }>), word }
   }
 }
@@ -362,8 +371,8 @@ function noteHereDocument(tokens: readonly Token[], pending: Pending[]): void {
 }
 
 /** The tokens of a script; throws INCOMPLETE or a SyntaxProblem. */
-export function tokensOf(text: string): readonly Token[] {
-  const reader: Reader = { text, at: 0, line: 1 }
+export function tokensOf(parseScript: ScriptParser, text: string): readonly Token[] {
+  const reader: Reader = { text, at: 0, line: 1, parseScript }
   const tokens: Token[] = []
   const pending: Pending[] = []
   for (;;) {

@@ -343,10 +343,10 @@ const ELEMENT = /^([A-Za-z_]\w*)\[([^\]]+)\](\+?)=(.*)$/s
 function elementAssignment(raw: string): Assignment | undefined {
   const [, name, index = '', plus, rest = ''] = ELEMENT.exec(raw) ?? []
   if (name === undefined) return undefined
-  const [value] = tokensOf(rest)
+  const [value] = tokensOf(parseScript, rest)
   return {
     name,
-    index: quotedWord(index),
+    index: quotedWord(parseScript, index),
     value: value?.is === 'word' ? value.word : [],
     ...(plus && { adds: true as const }),
   }
@@ -411,7 +411,7 @@ function parseSimple(cursor: Cursor): Node {
 /** Reads a whole script. */
 export function parseScript(text: string): Parsed {
   try {
-    const cursor: Cursor = { text, tokens: tokensOf(text), at: 0 }
+    const cursor: Cursor = { text, tokens: tokensOf(parseScript, text), at: 0 }
     const script = parseList(cursor)
     if (now(cursor).is !== 'end') unexpected(now(cursor))
     return { script }

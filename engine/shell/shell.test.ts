@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { afterInput, type Command, type ShellFiles } from './command.ts'
+import type { ShellHost } from './interpreter/context.ts'
 import { parseScript } from './parse.ts'
-import { resume, type ShellHost, TIME_FOR_STEPS } from './run.ts'
+import { resume, TIME_FOR_STEPS } from './run.ts'
 import { newShell, type Shell, withScript } from './state.ts'
 
 const sleep: Command<number> = {

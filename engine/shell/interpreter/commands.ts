@@ -1,0 +1,174 @@
+/** Expands a simple or compound command and starts it. */
+import { evaluate } from '../arithmetic.ts'
+import { withElement, withList } from '../arrays.ts'
+import { type Expansion, expandPattern, expandText, expandWords, substitutionsIn } from '../expand.ts'
+import { MAIN, type Task } from '../state.ts'
+import type { Assignment, Node, Word } from '../syntax.ts'
+import { testWords, wordsTested } from '../test-words.ts'
+import type { Work } from './context.ts'
+import { endTask } from './exit.ts'
+import { startCommand } from './lookup.ts'
+import { complain, write } from './pipes.ts'
+import { redirected, wordsOf } from './redirects.ts'
+import { type Advance, abandon, scriptFrame, spawn } from './tasks.ts'
+import { expansionFor, setVariable, substituted } from './variables.ts'
+
+const wordsAssigned = ({ index = [], value, list = [] }: Assignment): readonly Word[] => [index, value, ...list]
+
+const wordsNeeded = (node: Node): readonly Word[] => {
+  switch (node.is) {
+    case 'function':
+      return []
+    case 'simple':
+      return [...node.assignments.flatMap(wordsAssigned), ...node.words, ...wordsOf(node.redirects)]
+    case 'for':
+      return [...(node.words ?? []), ...wordsOf(node.redirects)]
+    case 'case':
+      return [node.subject, ...wordsOf(node.redirects)]
+    case 'test':
+      return [...node.words, ...wordsOf(node.redirects)]
+    default:
+      return wordsOf(node.redirects)
+  }
+}
+
+/** `[[ a && "$(b)" ]]` runs b only if that still matters. */
+const wordsOfNode =
+  (work: Work, task: Task, node: Node) =>
+  (outputs: readonly string[]): readonly Word[] =>
+    node.is === 'test' && substitutionsIn(node.words).length > 0
+      ? [...wordsTested(node.words, expansionFor(work, task, outputs)), ...wordsOf(node.redirects)]
+      : wordsNeeded(node)
+
+export const advanceNode: Advance<'node'> = (work, task, frame) => {
+  const { child } = frame
+  try {
+    const outputs = substituted(work, task, frame, wordsOfNode(work, task, frame.node))
+    // Where the next of several substitutions has begun, it must be given its turn.
+    if (!outputs) return frame.child !== child
+    startNode(work, task, frame.node, expansionFor(work, task, outputs))
+  } catch (thrown) {
+    const { expansion } = thrown as { expansion?: string }
+    if (expansion === undefined) throw thrown
+    complain(work, task, expansion)
+    if (work.host.interactive && task.id === MAIN) abandon(work, task, 1)
+    else endTask(work, task, 1)
+  }
+  return true
+}
+
+function startNode(work: Work, task: Task, node: Node, expansion: Expansion): void {
+  if (node.is === 'simple') return startSimple(work, task, node, expansion)
+  task.frames.pop()
+  if (node.is === 'function') {
+    task.scope.functions = { ...task.scope.functions, [node.name]: node.body }
+    task.scope.lastCode = 0
+    return
+  }
+  const start = compound(task, node, expansion, work)
+  const channels = redirected(work, task, node.redirects, expansion)
+  if (typeof channels === 'string') return void refuse(work, task, channels)
+  if (node.redirects.length > 0) task.frames.push({ is: 'restore', channels: task.channels })
+  task.channels = channels
+  start()
+}
+
+/** As it could be typed. */
+const shown = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
+
+/** With `set -x` a shell tells what it does, and how deep inside of substitutions. */
+function trace(work: Work, task: Task, text: string): void {
+  if (task.scope.options.xtrace) write(work, task, 2, `${'+'.repeat(1 + (task.scope.depth ?? 0))} ${text}\n`)
+}
+
+function refuse(work: Work, task: Task, text: string): void {
+  complain(work, task, text)
+  task.scope.lastCode = 1
+}
+
+type Compound = Exclude<Node, { is: 'simple' | 'function' }>
+
+/** Expands what a compound command needs, and says how to begin it. */
+function compound(task: Task, node: Compound, expansion: Expansion, work: Work): () => void {
+  switch (node.is) {
+    case 'group':
+      return () => void task.frames.push(scriptFrame(node.body))
+    case 'subshell':
+      return () =>
+        void task.frames.push({ is: 'subshell', child: spawn(work, task, [scriptFrame(node.body)], task.channels).id })
+    case 'if':
+      return () => void task.frames.push({ is: 'if', node, branch: 0, condition: false })
+    case 'while':
+      return () => void task.frames.push({ is: 'while', node, condition: false, code: 0 })
+    case 'for': {
+      const values = node.words ? expandWords(node.words, expansion) : task.scope.positional
+      return () => void task.frames.push({ is: 'for', node, values, index: 0 })
+    }
+    case 'case': {
+      const subject = expandText(node.subject, expansion)
+      return () => startCase(task, node, subject, expansion)
+    }
+    case 'test': {
+      const { holds, asked, groups } = testWords(node.words, expansion)
+      for (const question of asked) trace(work, task, `[[ ${question} ]]`)
+      return () => {
+        if (groups) task.scope.variables = withList(task.scope.variables, 'BASH_REMATCH', groups)
+        task.scope.lastCode = holds ? 0 : 1
+      }
+    }
+    case 'arithmetic': {
+      const value = evaluate(expandText(node.text, expansion), {
+        get: (name) => expansion.get(name) ?? '',
+        set: expansion.set,
+      })
+      return () => void (task.scope.lastCode = value !== 0 && typeof value === 'number' ? 0 : 1)
+    }
+  }
+}
+
+function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: string, expansion: Expansion): void {
+  const clause = node.clauses.find(({ patterns }) =>
+    patterns.some((pattern) => new RegExp(expandPattern(pattern, expansion)).test(subject)),
+  )
+  task.scope.lastCode = 0
+  if (clause) task.frames.push(scriptFrame(clause.body))
+}
+
+/** What an assignment comes to, and how it is done: what follows it may still use what was before. */
+function assigned(task: Task, one: Assignment, expansion: Expansion): readonly [string, string, () => void] {
+  const { name, adds, index, list } = one
+  const { scope } = task
+  const key = index && expansion.keyOf(name, expandText(index, expansion))
+  const old = adds ? (expansion.get(key === undefined ? name : `${name}[${key}]`) ?? '') : ''
+  const text = list ? '' : old + expandText(one.value, expansion)
+  const values = list && expandWords(list, expansion)
+  const assign = () => {
+    if (values)
+      scope.variables = withList(scope.variables, name, values, {
+        adds: adds ?? false,
+        ...(one.keyed && { kind: 'keyed' }),
+      })
+    else if (key !== undefined) scope.variables = withElement(scope.variables, name, key, text)
+    else setVariable(task, name, text)
+  }
+  return [name, text, assign]
+}
+
+function startSimple(work: Work, task: Task, node: Extract<Node, { is: 'simple' }>, expansion: Expansion): void {
+  const assignments = node.assignments.map((one) => assigned(task, one, expansion))
+  const argv = expandWords(node.words, expansion)
+  const channels = redirected(work, task, node.redirects, expansion)
+  task.frames.pop()
+  if (typeof channels === 'string') return refuse(work, task, channels)
+  for (const [name, value] of assignments) trace(work, task, `${name}=${shown(value)}`)
+  if (argv.length > 0) trace(work, task, argv.map(shown).join(' '))
+  if (argv.length === 0) {
+    for (const [, , assign] of assignments) assign()
+    if (substitutionsIn(wordsNeeded(node)).length === 0) task.scope.lastCode = 0
+    return
+  }
+  if (node.redirects.length > 0) task.frames.push({ is: 'restore', channels: task.channels })
+  task.channels = channels
+  startCommand(work, task, argv, Object.fromEntries(assignments))
+  for (const [at, [, , assign]] of assignments.entries()) if (node.assignments[at]!.list) assign()
+}

@@ -1,0 +1,176 @@
+/** Advances lists, pipelines, conditionals, loops and function calls by one step. */
+import { type Channel, type Frame, MAIN, type Task } from '../state.ts'
+import type { Work } from './context.ts'
+import { failFast } from './exit.ts'
+import { inputOf, write } from './pipes.ts'
+import { type Advance, isRunning, jobsOf, nodeFrame, popWith, scriptFrame, spawn } from './tasks.ts'
+import { setVariable } from './variables.ts'
+
+export const advanceScript: Advance<'script'> = (work, task, frame) => {
+  const item = frame.script[frame.item]
+  if (!item) return endScript(task)
+  const joined = item.pipelines[frame.pipeline]
+  if (!joined) {
+    frame.item++
+    frame.pipeline = 0
+    return true
+  }
+  if (item.background) return startJob(work, task, frame)
+  frame.pipeline++
+  const { lastCode } = task.scope
+  if ((joined.after === '&&' && lastCode !== 0) || (joined.after === '||' && lastCode === 0)) return true
+  task.frames.push({ is: 'pipeline', pipeline: joined.pipeline, children: null })
+  return true
+}
+
+function endScript(task: Task): boolean {
+  task.frames.pop()
+  return true
+}
+
+function startJob(work: Work, task: Task, frame: Extract<Frame, { is: 'script' }>): boolean {
+  const item = frame.script[frame.item]!
+  const channels = { ...task.channels, 0: { to: 'nothing' } as const }
+  const job = spawn(work, task, [scriptFrame([{ ...item, background: false }])], channels, item.text)
+  if (work.host.interactive && task.id === MAIN) write(work, task, 2, `[${jobsOf(work).length}] ${1000 + job.id}\n`)
+  task.scope.lastCode = 0
+  frame.item++
+  frame.pipeline = 0
+  return true
+}
+
+export const advancePipeline: Advance<'pipeline'> = (work, task, frame) => {
+  const { commands, negated } = frame.pipeline
+  if (frame.children === null) return startPipeline(work, task, frame)
+  const children = frame.children.map((id) => work.tasks.get(id)!)
+  if (children.some(isRunning)) return false
+  if (children.length > 0) task.scope.lastCode = pipelineCode(task, children)
+  for (const { id } of children) work.tasks.delete(id)
+  if (negated) task.scope.lastCode = task.scope.lastCode === 0 ? 1 : 0
+  task.frames.pop()
+  if (task.scope.lastCode !== 0 && !negated && commands.length > 0) return failFast(work, task)
+  return true
+}
+
+function pipelineCode(task: Task, children: readonly Task[]): number {
+  const failed = task.scope.options.pipefail ? children.findLast((child) => child.code !== 0) : undefined
+  return (failed ?? children.at(-1)!).code!
+}
+
+function startPipeline(work: Work, task: Task, frame: Extract<Frame, { is: 'pipeline' }>): boolean {
+  const { commands } = frame.pipeline
+  if (commands.length === 1) {
+    frame.children = []
+    task.frames.push(nodeFrame(commands[0]!))
+    return true
+  }
+  let input = task.channels[0]!
+  const children: number[] = []
+  for (const [index, command] of commands.entries()) {
+    const last = index === commands.length - 1
+    const pipe: Channel = last ? task.channels[1]! : { to: 'pipe', pipe: work.nextId++ }
+    children.push(spawn(work, task, [nodeFrame(command)], { ...task.channels, 0: input, 1: pipe }).id)
+    input = pipe
+  }
+  frame.children = children
+  return true
+}
+
+export const advanceIf: Advance<'if'> = (_work, task, frame) => {
+  const branch = frame.node.branches[frame.branch]
+  if (frame.condition && task.scope.lastCode === 0) {
+    task.frames.pop()
+    task.frames.push(scriptFrame(branch!.body))
+    return true
+  }
+  if (frame.condition) {
+    frame.condition = false
+    frame.branch++
+    return true
+  }
+  if (branch) {
+    frame.condition = true
+    task.frames.push(scriptFrame(branch.condition))
+    return true
+  }
+  task.frames.pop()
+  task.scope.lastCode = 0
+  if (frame.node.otherwise) task.frames.push(scriptFrame(frame.node.otherwise))
+  return true
+}
+
+export const advanceWhile: Advance<'while'> = (_work, task, frame) => {
+  if (!frame.condition) {
+    frame.code = task.scope.lastCode
+    frame.condition = true
+    const { condition, again = condition } = frame.node
+    task.frames.push(scriptFrame(frame.isAgain ? again : condition))
+    frame.isAgain = true
+    return true
+  }
+  frame.condition = false
+  if ((task.scope.lastCode === 0) === frame.node.until) popWith(task, frame.code)
+  else task.frames.push(scriptFrame(frame.node.body))
+  return true
+}
+
+export const advanceFor: Advance<'for'> = (_work, task, frame) => {
+  const value = frame.values[frame.index++]
+  if (value === undefined) {
+    if (frame.values.length === 0) task.scope.lastCode = 0
+    task.frames.pop()
+    return true
+  }
+  setVariable(task, frame.node.name, value)
+  task.frames.push(scriptFrame(frame.node.body))
+  return true
+}
+
+export const advanceSubshell: Advance<'subshell'> = (work, task, frame) => {
+  const child = work.tasks.get(frame.child)!
+  if (isRunning(child)) return false
+  work.tasks.delete(child.id)
+  popWith(task, child.code!)
+  return task.scope.lastCode === 0 || failFast(work, task)
+}
+
+export const advanceWait: Advance<'wait'> = (work, task, frame) => {
+  const children = frame.children.flatMap((id) => work.tasks.get(id) ?? [])
+  if (children.some(isRunning)) return false
+  for (const { id } of children) work.tasks.delete(id)
+  popWith(task, children.at(-1)?.code ?? 0)
+  return true
+}
+
+export const advanceRead: Advance<'read'> = (work, task, frame) => {
+  const { text, end, leave } = inputOf(work, task)
+  const at = text.indexOf('\n')
+  if (at < 0 && !end) return false
+  const line = at < 0 ? text : text.slice(0, at)
+  leave(at < 0 ? '' : text.slice(at + 1))
+  const words = (frame.raw ? line : line.replace(/\\(.)/g, '$1')).trim().split(/[ \t]+/)
+  for (const [index, name] of frame.names.entries()) {
+    const last = index === frame.names.length - 1
+    setVariable(task, name, last ? words.slice(index).join(' ') : (words[index] ?? ''))
+  }
+  popWith(task, at < 0 && text === '' ? 1 : 0)
+  return true
+}
+
+export const advanceRestore: Advance<'restore'> = (_work, task, frame) => {
+  task.channels = frame.channels
+  task.frames.pop()
+  return true
+}
+
+export const advanceCall: Advance<'call'> = (_work, task, frame) => {
+  if (frame.positional) task.scope.positional = frame.positional
+  const variables = { ...task.scope.variables }
+  for (const [name, old] of Object.entries(frame.locals)) {
+    if (old) variables[name] = old
+    else delete variables[name]
+  }
+  task.scope.variables = variables
+  task.frames.pop()
+  return true
+}

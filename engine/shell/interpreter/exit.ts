@@ -1,0 +1,46 @@
+/** Ends a task, and runs its EXIT trap. */
+import { runText } from '../run-text.ts'
+import { MAIN, type Task } from '../state.ts'
+import type { Work } from './context.ts'
+
+/** `set -e`: ends the task when a command fails that nobody asks about. */
+export function failFast(work: Work, task: Task): boolean {
+  if (!task.scope.options.errexit || isAskedAbout(task)) return true
+  endTask(work, task, task.scope.lastCode)
+  return true
+}
+
+const isAskedAbout = (task: Task): boolean =>
+  task.frames.some((frame) => {
+    if (frame.is === 'if' || frame.is === 'while') return frame.condition
+    if (frame.is !== 'script') return false
+    const item = frame.script[frame.item]
+    return item !== undefined && frame.pipeline < item.pipelines.length
+  })
+
+/** Ends a task, with its EXIT trap. The main task of a shell at which a person sits goes on. */
+export function endTask(work: Work, task: Task, code: number): void {
+  task.frames = []
+  task.scope.lastCode = code
+  if (saysGoodbye(work, task)) return
+  if (task.id !== MAIN) task.code = code
+  else exited(work, code)
+}
+
+/** Begins the EXIT trap, if there is one that has not run. */
+export function saysGoodbye(work: Work, task: Task): boolean {
+  const trap = task.scope.traps.EXIT
+  if (!trap) return false
+  const code = task.scope.lastCode
+  task.scope.traps = { ...task.scope.traps, EXIT: '' }
+  runText(work, task, `${trap}\nexit ${code}`)
+  task.scope.lastCode = code
+  return true
+}
+
+const exited = (work: Work, code: number): void => {
+  exits.set(work, code)
+}
+
+/** Shells whose `exit` was called, while they run. */
+export const exits = new WeakMap<Work, number>()

@@ -1,0 +1,71 @@
+/** Finds what a command name refers to (function, builtin, program or script) and starts it. */
+import { BUILTINS } from '../builtins.ts'
+import { absolutePath } from '../command.ts'
+import type { Task } from '../state.ts'
+import type { Node } from '../syntax.ts'
+import type { Work } from './context.ts'
+import { complain, write } from './pipes.ts'
+import { nodeFrame } from './tasks.ts'
+import { exportedVariables } from './variables.ts'
+
+export function startCommand(
+  work: Work,
+  task: Task,
+  argv: readonly string[],
+  assignments: Readonly<Record<string, string>>,
+): void {
+  const [name = '', ...rest] = argv
+  const body = task.scope.functions[name]
+  if (body) return callFunction(task, body, rest)
+  const builtin = BUILTINS[ALSO_PROGRAMS.has(commandName(name)) ? commandName(name) : name]
+  if (builtin) {
+    const code = builtin(work, task, rest, assignments)
+    if (code !== undefined) task.scope.lastCode = code
+    return
+  }
+  if (!work.host.command(commandName(name))) {
+    const script = scriptNamed(work, task, name)
+    return script ? startCommand(work, task, ['sh', script, ...rest], assignments) : notFound(work, task, name)
+  }
+  const environment = { ...exportedVariables(task.scope), PWD: task.scope.directory, ...assignments }
+  const idle = { state: undefined, waits: 'start', wakeAt: 0, child: null, capture: null } as const
+  task.frames.push({ is: 'program', name: commandName(name), argv, environment, ...idle, state: null })
+}
+
+/** What a shell does itself and there are programs for all the same: `/bin/echo`. */
+const ALSO_PROGRAMS: ReadonlySet<string> = new Set(['[', 'echo', 'false', 'kill', 'printf', 'pwd', 'test', 'true'])
+
+/** `/bin/sleep` and `sleep` are the same program. */
+const commandName = (name: string): string => name.replace(/^\/(usr\/)?(local\/)?s?bin\//, '')
+
+export const isThere = (work: Work, task: Task, name: string): boolean =>
+  name in BUILTINS || work.host.command(commandName(name)) !== undefined || scriptNamed(work, task, name) !== undefined
+
+/** A script may be run like a program, by its path or from the PATH. */
+function scriptNamed({ host: { files } }: Work, { scope }: Task, name: string): string | undefined {
+  const places = name.includes('/')
+    ? [name]
+    : (scope.variables.PATH?.value ?? '').split(':').map((at) => `${at}/${name}`)
+  return places
+    .map((place) => absolutePath(scope.directory, place))
+    .find((path) => {
+      const stat = files.stat(path)
+      return stat?.kind === 'file' && (stat.mode & 0o111) !== 0 && String(files.read(path)).startsWith('#!')
+    })
+}
+
+function notFound(work: Work, task: Task, name: string): void {
+  const stat = name.includes('/') ? work.host.files.stat(absolutePath(task.scope.directory, name)) : undefined
+  const lost = name.includes('/') ? `${name}: No such file or directory` : `${name}: command not found`
+  const unusable = `${name}: ${stat?.kind === 'directory' ? 'Is a directory' : 'Permission denied'}`
+  complain(work, task, stat ? unusable : (work.host.notFound?.(name) ?? lost))
+  const advice = work.host.insteadOf?.(name)
+  if (advice !== undefined) write(work, task, 2, `${advice}\n`)
+  task.scope.lastCode = stat ? 126 : 127
+}
+
+function callFunction(task: Task, body: Node, positional: readonly string[]): void {
+  task.frames.push({ is: 'call', positional: task.scope.positional, locals: {} })
+  task.scope.positional = positional
+  task.frames.push(nodeFrame(body))
+}

@@ -1,0 +1,90 @@
+/** Reading from and writing to file descriptors: pipes, files and the terminal. */
+import { isFileFailure } from '../command.ts'
+import type { Channel, Channels, Task } from '../state.ts'
+import type { Work } from './context.ts'
+import { isRunning } from './tasks.ts'
+
+const channelsHeld = (task: Task): readonly Channels[] => [
+  task.channels,
+  ...task.frames.flatMap((frame) => (frame.is === 'restore' ? [frame.channels] : [])),
+]
+
+const holds = (task: Task, pipe: number, writing: boolean): boolean =>
+  channelsHeld(task).some((channels) =>
+    Object.entries(channels).some(
+      ([descriptor, channel]) => (descriptor !== '0') === writing && channel.to === 'pipe' && channel.pipe === pipe,
+    ),
+  )
+
+export const hasWriter = (work: Work, pipe: number): boolean =>
+  [...work.tasks.values()].some((task) => isRunning(task) && holds(task, pipe, true))
+
+export const hasReader = (work: Work, pipe: number): boolean =>
+  [...work.tasks.values()].some((task) => isRunning(task) && holds(task, pipe, false))
+
+/** Writes to a channel of a task; false when nobody reads any more. */
+export function write(work: Work, task: Task, descriptor: number, text: string): boolean {
+  if (text === '') return true
+  const channel = task.channels[descriptor] ?? { to: 'nothing' }
+  if (channel.to === 'terminal') work.printed.push({ stream: channel.stream, text })
+  if (channel.to === 'file') appendFile(work, channel.path, text)
+  if (channel.to !== 'pipe') return true
+  if (!hasReader(work, channel.pipe) && !isCapture(channel.pipe)) return false
+  work.pipes.set(channel.pipe, (work.pipes.get(channel.pipe) ?? '') + text)
+  return true
+}
+
+/** Pipes from here on are read by the shell itself: the output of a substitution. */
+export const FIRST_CAPTURE = 1_000_000
+
+export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
+
+function appendFile(work: Work, path: string, text: string): void {
+  const old = work.host.files.read(path)
+  work.host.files.write(path, (isFileFailure(old) ? '' : old) + text)
+}
+
+export const complain = (work: Work, task: Task, text: string): void =>
+  void write(work, task, 2, `${work.name}: ${text}\n`)
+
+export function textPipe(work: Work, text: string): Channel {
+  const pipe = work.nextId++
+  work.pipes.set(pipe, text)
+  return { to: 'pipe', pipe }
+}
+
+/** The text that a task may read from, and whether more will come; a way to put back what it leaves. */
+export function inputOf(work: Work, task: Task): { text: string; end: boolean; leave: (rest: string) => void } {
+  const channel = task.channels[0] ?? { to: 'nothing' }
+  if (channel.to === 'pipe') {
+    const leave = (rest: string) => void work.pipes.set(channel.pipe, rest)
+    return { text: work.pipes.get(channel.pipe) ?? '', end: !hasWriter(work, channel.pipe), leave }
+  }
+  const leave = (rest: string) => {
+    work.typed = rest
+    work.typedEnd = false
+  }
+  return channel.to === 'terminal'
+    ? { text: work.typed, end: work.typedEnd, leave }
+    : { text: '', end: true, leave: () => {} }
+}
+
+/** What there is for a program to read: undefined when it must wait. */
+export function takeInput(work: Work, task: Task): { text: string; end: boolean } | undefined {
+  const channel = task.channels[0] ?? { to: 'nothing' }
+  if (channel.to === 'pipe') {
+    const text = work.pipes.get(channel.pipe) ?? ''
+    const end = !hasWriter(work, channel.pipe)
+    if (text === '' && !end) return undefined
+    work.pipes.set(channel.pipe, '')
+    return { text, end }
+  }
+  if (channel.to !== 'terminal') return { text: '', end: true }
+  const { typed, typedEnd } = work
+  if (typed === '' && !typedEnd) return undefined
+  work.typed = ''
+  work.typedEnd = false
+  return { text: typed, end: typedEnd }
+}
+
+export const isTerminal = (channel: Channel | undefined): boolean => channel?.to === 'terminal'

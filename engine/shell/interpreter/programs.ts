@@ -1,0 +1,111 @@
+/** Runs an external program: feeds it input, writes its output and starts its child processes. */
+import type { Command, CommandHost, CommandInput } from '../command.ts'
+import { type Frame, type Task, variablesOf } from '../state.ts'
+import type { Work } from './context.ts'
+import { isThere, startCommand } from './lookup.ts'
+import { FIRST_CAPTURE, isTerminal, takeInput, textPipe, write } from './pipes.ts'
+import { type Advance, endGroup, isRunning, popWith, spawn } from './tasks.ts'
+
+type ProgramFrame = Extract<Frame, { is: 'program' }>
+
+function nextInput(work: Work, task: Task, frame: ProgramFrame): CommandInput | undefined {
+  switch (frame.waits) {
+    case 'start':
+      return { type: 'start' }
+    case 'time':
+      return work.host.now() >= frame.wakeAt ? { type: 'woke' } : undefined
+    case 'child':
+      return endedChild(work, frame) ?? tiredOfChild(work, frame)
+    case 'input': {
+      const taken = takeInput(work, task)
+      if (taken) return { type: 'input', ...taken }
+      return frame.wakeAt > 0 && work.host.now() >= frame.wakeAt ? { type: 'woke' } : undefined
+    }
+  }
+}
+
+function endedChild(work: Work, frame: ProgramFrame): CommandInput | undefined {
+  const child = work.tasks.get(frame.child!)!
+  if (isRunning(child)) return undefined
+  const output = frame.capture === null ? '' : (work.pipes.get(frame.capture) ?? '')
+  if (frame.capture !== null) work.pipes.delete(frame.capture)
+  work.tasks.delete(child.id)
+  return { type: 'ended', code: child.code!, output }
+}
+
+/** Whoever runs a command may wait for it no longer than it wants: then the command is ended. */
+function tiredOfChild(work: Work, frame: ProgramFrame): CommandInput | undefined {
+  if (frame.wakeAt <= 0 || work.host.now() < frame.wakeAt) return undefined
+  endGroup(work, frame.child!)
+  return { type: 'woke' }
+}
+
+const hostFor = (work: Work, task: Task, frame: ProgramFrame): CommandHost => ({
+  argv: frame.argv,
+  environment: frame.environment,
+  directory: task.scope.directory,
+  files: work.host.files,
+  now: work.host.now,
+  draw: work.host.draw,
+  isTerminal: {
+    input: work.host.interactive && isTerminal(task.channels[0]),
+    output: work.host.interactive && isTerminal(task.channels[1]),
+  },
+  columns: work.host.columns,
+  rows: work.host.rows,
+})
+
+export const advanceProgram: Advance<'program'> = (work, task, frame) => {
+  const input = nextInput(work, task, frame)
+  if (!input) return false
+  const command = work.host.command(frame.name)!
+  const started = frame.waits !== 'start'
+  const [state, output] = command.run(started ? frame.state : undefined, input, hostFor(work, task, frame))
+  frame.state = state === undefined ? null : state
+  if (output.errorsFirst) write(work, task, 2, output.stderr ?? '')
+  const heard = write(work, task, 1, output.stdout ?? '')
+  if (!output.errorsFirst) write(work, task, 2, output.stderr ?? '')
+  if (output.exit !== undefined) popWith(task, output.exit)
+  else if (!heard) popWith(task, 141)
+  else waitFor(work, task, frame, output)
+  return true
+}
+
+function waitFor(work: Work, task: Task, frame: ProgramFrame, output: ReturnType<Command['run']>[1]): void {
+  frame.wakeAt = output.wakeAt ?? 0
+  if (output.runs) return runChild(work, task, frame, output.runs)
+  if (output.reads) frame.waits = 'input'
+  else if (output.wakeAt !== undefined) frame.waits = 'time'
+  else popWith(task, 0)
+}
+
+function runChild(
+  work: Work,
+  task: Task,
+  frame: ProgramFrame,
+  runs: NonNullable<ReturnType<Command['run']>[1]['runs']>,
+): void {
+  const capture = runs.capture ? FIRST_CAPTURE + work.nextId : null
+  const child = spawn(work, task, [], {
+    ...task.channels,
+    ...(capture !== null && { 1: { to: 'pipe', pipe: capture } as const }),
+    ...(runs.input !== undefined && { 0: textPipe(work, runs.input) }),
+  })
+  if (runs.environment) child.scope.variables = variablesOf(runs.environment)
+  if (runs.mayBeMissing && !isThere(work, child, runs.argv[0]!)) child.scope.lastCode = 127
+  else startCommand(work, child, runs.argv, runs.environment ? {} : frame.environment)
+  frame.waits = 'child'
+  frame.child = child.id
+  frame.capture = capture
+}
+
+/** How it ends; undefined when it goes on, as `kubectl exec -it` does, which hands the key to the other end. */
+export function interruptProgram(work: Work, task: Task, frame: ProgramFrame): number | undefined {
+  const command = work.host.command(frame.name)!
+  const [state, output] = command.run(frame.state, { type: 'signal', signal: 'SIGINT' }, hostFor(work, task, frame))
+  write(work, task, 1, output.stdout ?? '')
+  if (output.exit !== undefined) return output.exit
+  frame.state = state
+  waitFor(work, task, frame, output)
+  return undefined
+}

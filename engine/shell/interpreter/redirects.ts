@@ -1,0 +1,52 @@
+/** Redirections: opens their targets and returns the file descriptors of a command. */
+import { absolutePath, type FileFailure, isFileFailure } from '../command.ts'
+import { type Expansion, expandText } from '../expand.ts'
+import type { Channel, Channels, Task } from '../state.ts'
+import type { Redirect, Word } from '../syntax.ts'
+import type { Work } from './context.ts'
+import { textPipe } from './pipes.ts'
+
+export const wordsOf = (redirects: readonly Redirect[]): readonly Word[] => redirects.map(({ target }) => target)
+
+function opened(work: Work, task: Task, redirect: Redirect, target: string): Channel | string {
+  const path = absolutePath(task.scope.directory, target)
+  if (redirect.kind === '<<') return textPipe(work, target)
+  if (redirect.kind === '<<<') return textPipe(work, `${target}\n`)
+  if (redirect.kind === '>&' || redirect.kind === '<&')
+    return target === '-' ? { to: 'nothing' } : (task.channels[Number(target)] ?? `${target}: Bad file descriptor`)
+  if (path === '/dev/null') return redirect.kind === '<' ? textPipe(work, '') : { to: 'nothing' }
+  if (path === '/dev/stdout' || path === '/dev/stderr') return task.channels[path === '/dev/stdout' ? 1 : 2]!
+  return redirect.kind === '<' ? openForReading(work, path, target) : openForWriting(work, path, target, redirect.kind)
+}
+
+const notOpened = ({ host }: Work, target: string, { failure }: FileFailure, mode: 'read' | 'write'): string =>
+  host.notOpened?.(target, failure, mode) ?? `${target}: ${failure}`
+
+function openForReading(work: Work, path: string, target: string): Channel | string {
+  const text = work.host.files.read(path)
+  return isFileFailure(text) ? notOpened(work, target, text, 'read') : textPipe(work, text)
+}
+
+function openForWriting(work: Work, path: string, target: string, kind: string): Channel | string {
+  const { files } = work.host
+  const old = kind === '>' || !files.stat(path) ? '' : files.read(path)
+  const failed = isFileFailure(old) ? old : files.write(path, old)
+  return failed ? notOpened(work, target, failed, 'write') : { to: 'file', path }
+}
+
+/** The channels with redirects applied, or what is wrong. */
+export function redirected(
+  work: Work,
+  task: Task,
+  redirects: readonly Redirect[],
+  expansion: Expansion,
+): Channels | string {
+  let { channels } = task
+  for (const redirect of redirects) {
+    const target = expandText(redirect.target, expansion)
+    const channel = opened(work, { ...task, channels }, redirect, target)
+    if (typeof channel === 'string') return channel
+    channels = { ...channels, [redirect.descriptor]: channel }
+  }
+  return channels
+}

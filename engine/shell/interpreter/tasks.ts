@@ -1,0 +1,61 @@
+/** Tasks (the shell itself, subshells, jobs) and their stacks of frames. */
+import { type Channels, type Frame, newScope, type ShellStart, type Task } from '../state.ts'
+import type { Node, Script } from '../syntax.ts'
+import type { Work } from './context.ts'
+
+export const topOf = (task: Task): Frame | undefined => task.frames.at(-1)
+
+export const isRunning = (task: Task): boolean => task.code === null
+
+export function spawn(work: Work, parent: Task, frames: Frame[], channels: Channels, job?: string): Task {
+  const task: Task = {
+    id: work.nextId++,
+    scope: { ...parent.scope, traps: {} },
+    frames,
+    channels,
+    code: null,
+    ...(job !== undefined && { job }),
+  }
+  work.tasks.set(task.id, task)
+  return task
+}
+
+/** A shell of its own, which knows only what it is given. */
+export function startShell(work: Work, task: Task, script: Script, start: ShellStart): void {
+  const child = spawn(work, task, [scriptFrame(script)], task.channels)
+  work.tasks.set(child.id, { ...child, scope: newScope(start) })
+  task.frames.push({ is: 'subshell', child: child.id })
+}
+
+export const scriptFrame = (script: Script): Frame => ({ is: 'script', script, item: 0, pipeline: 0 })
+
+export const nodeFrame = (node: Node): Frame => ({ is: 'node', node, outputs: [], child: null })
+
+export const pop = (task: Task): void => void task.frames.pop()
+
+export function popWith(task: Task, code: number): void {
+  task.scope.lastCode = code
+  task.frames.pop()
+}
+
+export type Advance<Kind extends Frame['is']> = (work: Work, task: Task, frame: Extract<Frame, { is: Kind }>) => boolean
+
+export const jobsOf = (work: Work): readonly Task[] => [...work.tasks.values()].filter((task) => task.job !== undefined)
+
+/** Gives up everything the task was doing. */
+export function abandon(_work: Work, task: Task, code: number): void {
+  task.scope.lastCode = code
+  task.frames = []
+}
+
+function childrenOf(frame: Frame): readonly number[] {
+  if ('children' in frame) return frame.children ?? []
+  return 'child' in frame && frame.child !== null ? [frame.child] : []
+}
+
+/** Ends a task together with all that it waits for. */
+export function endGroup(work: Work, id: number): void {
+  const waited = work.tasks.get(id)?.frames.flatMap(childrenOf) ?? []
+  work.tasks.delete(id)
+  for (const child of waited) endGroup(work, child)
+}
