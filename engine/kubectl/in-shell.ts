@@ -11,7 +11,6 @@ import {
   isFileFailure,
 } from '../shell/command.ts'
 import { END_OF_INPUT, INTERRUPT } from '../std/control-keys.ts'
-import { part } from '../std/part.ts'
 import { EPOCH, type Millis } from '../std/time.ts'
 import type { Client, HttpRequest, HttpResponse } from './client.ts'
 import type { EndedProgram } from './command.ts'
@@ -138,7 +137,7 @@ function settled(
 }
 
 /** A program that speaks to the API server. */
-interface Program {
+export interface Program {
   readonly start: (argv: readonly string[], client: Client) => Outcome
   readonly follow: (running: Running, client: Client, ended?: EndedProgram) => Outcome
 }
@@ -159,7 +158,7 @@ function goOn(
 }
 
 /** Without a `person` who starts them one after the other, all of them start at once. */
-const speaking = (program: Program, about: string, send: Send, person?: LastStart): Command<State> => ({
+export const speaking = (program: Program, about: string, send: Send, person?: LastStart): Command<State> => ({
   about,
   run: (known, input, host) => {
     const startsAt = input.type === 'start' && person ? firstRequest(host.now(), person) : 0
@@ -175,26 +174,8 @@ const speaking = (program: Program, about: string, send: Send, person?: LastStar
   },
 })
 
-const helmPart = part<typeof import('../helm/helm.ts')>('helm')
-
-const KUBECTL: Program = { start: kubectl, follow: kubectlFollow }
-
-/** For somebody who has helm as well: kustomizations may ask for charts. */
-const KUBECTL_BESIDE_HELM: Program = {
-  start: (argv, client) => kubectl(argv, { ...client, helm: (words) => helmPart().helm(words, client) }),
-  follow: kubectlFollow,
-}
-
-export const kubectlCommand = (send: Send, person?: LastStart): Command<State> =>
-  speaking(person ? KUBECTL_BESIDE_HELM : KUBECTL, 'Speak to the cluster.', send, person)
-
-const HELM: Program = {
-  start: (argv, client) => helmPart().helm(argv, client),
-  follow: (running, client) => helmPart().helmFollow(running, client),
-}
-
-export const helmCommand = (send: Send, person?: LastStart): Command<State> =>
-  speaking(HELM, 'Install charts: helm search repo, helm install NAME CHART', send, person)
+export const kubectlCommand = (send: Send): Command<State> =>
+  speaking({ start: kubectl, follow: kubectlFollow }, 'Speak to the cluster.', send)
 
 function proceed(
   program: Program,

@@ -1,6 +1,7 @@
 /** Runs a text as a script in the current shell, for `eval`, `source` and traps. */
 import { parseScript } from './parse.ts'
-import { complain, type Work } from './run.ts'
+import type { Work } from './interpreter/context.ts'
+import { complain } from './interpreter/pipes.ts'
 import type { Task } from './state.ts'
 
 export function runText(work: Work, task: Task, text: string, positional?: readonly string[]): number | undefined {

@@ -15,16 +15,16 @@ import { DIALLED, explained, urlOf } from '../../images/http-clients.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { treeFiles } from '../../images/tree-files.ts'
 import type { HttpRequest, HttpResponse } from '../../kubectl/client.ts'
-import { helmCommand, kubectlCommand, type LastStart, type Send } from '../../kubectl/in-shell.ts'
+import type { LastStart, Send } from '../../kubectl/in-shell.ts'
 import { encodeQuery } from '../../kubectl/query.ts'
 import { bodyText } from '../../kubectl/session.ts'
 import type { Command } from '../../shell/command.ts'
 import { EDITORS } from '../../shell/commands/editors.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { readDevice } from '../../shell/devices.ts'
+import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
-import { type ShellHost, type ShellInput, type ShellOutput } from '../../shell/interpreter/context.ts'
 import { isIdle, typedAhead, withScript } from '../../shell/state.ts'
 import { part } from '../../std/part.ts'
 import { later } from '../control.ts'
@@ -36,6 +36,7 @@ import { fetchFrom, outsideCommands } from '../outside.ts'
 import { lentBy } from '../present.ts'
 import { askOthers, isForOthers } from '../proxied-request.ts'
 import { atOf, terminalOf, type World, withTerminal } from '../world.ts'
+import { helmCommand, kubectlCommand } from './api-clients.ts'
 import { insteadOf, ownCommands } from './own-computer.ts'
 import { podmanCommand } from './podman-command.ts'
 import { attachIn, execIn } from './sessions.ts'
@@ -135,7 +136,7 @@ const OWNER = 'learner learner'
 function hostFor(desk: Desk, terminal: Terminal, tree: FileTree): ShellHost {
   const send: Send = (request) => sendTo(desk, request)
   const person = terminal.inPause ? undefined : desk
-  const kubectl = kubectlCommand(send, person) as Command
+  const kubectl = kubectlCommand(send, person)
   const known: Readonly<Record<string, Command>> = {
     ...COMMANDS,
     ...EDITORS,
@@ -145,7 +146,7 @@ function hostFor(desk: Desk, terminal: Terminal, tree: FileTree): ShellHost {
     podman: podmanCommand(desk),
     ssh: sshCommand(desk) as Command,
     tar: { ...tar({ files: () => tree }), about: 'Pack files into one, or unpack it.' },
-    helm: helmCommand(send, person) as Command,
+    helm: helmCommand(send, person),
     kubectl,
     k: kubectl,
   }
