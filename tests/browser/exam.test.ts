@@ -14,7 +14,7 @@ beforeAll(async () => {
 
 afterAll(() => site.close())
 
-const QUESTIONS = readdirSync(join(import.meta.dirname, '../../exercises/12-cka')).map((name) => ({
+const QUESTIONS = readdirSync(join(import.meta.dirname, '../../exercises/13-cka')).map((name) => ({
   id: `cka/${name}`,
 }))
 

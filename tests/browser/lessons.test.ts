@@ -16,7 +16,7 @@ afterAll(() => site.close())
 
 const moduleOf = (file: string | undefined): string | undefined => file?.split('/')[0]
 
-/** The first of each module: that what all of them show is real is tested without a browser. `07-security/39-rbac/en.mdx` → `security/rbac/` */
+/** The first of each module: that what all of them show is real is tested without a browser. `08-security/39-rbac/en.mdx` → `security/rbac/` */
 const FIRST_LESSONS = globSync('[0-9]*/*/en.mdx', { cwd: join(import.meta.dirname, '../../lessons') })
   .sort()
   .filter((file, index, all) => moduleOf(file) !== moduleOf(all[index - 1]))

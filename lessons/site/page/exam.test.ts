@@ -18,9 +18,9 @@ const RUN: ExamRun = { seed: 1, leftMillis: 0, open: '', seen: [], flagged: [], 
 
 /** By cncf/curriculum. */
 const WEIGHTS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  '12-cka': { troubleshooting: 30, architecture: 25, networking: 20, workloads: 15, storage: 10 },
-  '13-ckad': { environment: 25, build: 20, deployment: 20, networking: 20, observability: 15 },
-  '14-cks': { microservices: 20, runtime: 20, 'supply-chain': 20, cluster: 15, hardening: 15, system: 10 },
+  '13-cka': { troubleshooting: 30, architecture: 25, networking: 20, workloads: 15, storage: 10 },
+  '14-ckad': { environment: 25, build: 20, deployment: 20, networking: 20, observability: 15 },
+  '15-cks': { microservices: 20, runtime: 20, 'supply-chain': 20, cluster: 15, hardening: 15, system: 10 },
 }
 
 test.each(Object.entries(WEIGHTS))('%s weighs what is published', (folder, weights) => {

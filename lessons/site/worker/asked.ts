@@ -17,7 +17,7 @@ const EXERCISES = exercisesFrom(
     [
       '../../../exercises/*/*/exercise.yaml',
       '../../../exercises/*/*/scene/**',
-      '!../../../exercises/{12-cka,13-ckad,14-cks}/**',
+      '!../../../exercises/{13-cka,14-ckad,15-cks}/**',
     ],
     { query: '?raw', import: 'default', eager: true },
   ),

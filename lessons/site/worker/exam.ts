@@ -4,8 +4,8 @@ import { exercisesFrom } from './exercise.ts'
 export const QUESTIONS = exercisesFrom(
   import.meta.glob<string>(
     [
-      '../../../exercises/{12-cka,13-ckad,14-cks}/*/exercise.yaml',
-      '../../../exercises/{12-cka,13-ckad,14-cks}/*/scene/**',
+      '../../../exercises/{13-cka,14-ckad,15-cks}/*/exercise.yaml',
+      '../../../exercises/{13-cka,14-ckad,15-cks}/*/scene/**',
     ],
     { query: '?raw', import: 'default', eager: true },
   ),
