@@ -1,4 +1,13 @@
 import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
+
+/** The exercises take the longest, so they start first and run beside all other files. */
+class ExercisesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (moduleId.endsWith('exercises.test.ts') ? 0 : 1)
+    return (await super.sort(files)).sort((one, other) => rank(one) - rank(other))
+  }
+}
 
 export default defineConfig({
   test: {
@@ -12,5 +21,6 @@ export default defineConfig({
     exclude: ['tests/browser/**', 'tests/package/**', 'node_modules/**'],
     testTimeout: 180_000,
     maxWorkers: 2,
+    sequence: { sequencer: ExercisesFirst },
   },
 })

@@ -1,6 +1,6 @@
 /**
- * Every exercise proves three things: its start meets no task, its solution, typed at the real prompt, meets all of them for many
- * seeds, and each recorded mistake is caught by the task it names, with the sentence it names.
+ * For every exercise: its initial state meets no task, its solution meets all of them for several seeds, and each
+ * recorded mistake is caught by the task that it names, with the message that it names.
  */
 import { existsSync, globSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,10 +12,10 @@ import type { World } from '../engine/cluster/world.ts'
 import '../engine/parts/index.ts'
 
 const ROOT = import.meta.dirname
-/** What people begin with is tried in more clusters than what comes later. */
+/** Introductory exercises are tried with more seeds than later ones. */
 const SEEDS: Readonly<Record<string, number>> = { follow: 20, do: 20, exam: 2 }
 
-/** `SEEDS=20` tries everything in as many. Where visitors come all day, a day is long. */
+/** `SEEDS=20` overrides the number. Exercises with simulated traffic are slow, so they get two. */
 const seedsFor = ({ level, visitors }: Exercise): number =>
   Number(process.env.SEEDS) || (visitors ? 2 : (SEEDS[level] ?? 5))
 
@@ -46,17 +46,10 @@ const play = (beginning: World, script: string): World => linesOf(script).reduce
 const graded = (exercise: Exercise, beginning: World, world: World) =>
   gradeWorld(exercise, world, gradingOf(exercise, beginning, world))
 
-/** Every `count`th exercise, beginning with this one: several files share them, and so do the processors. */
-export function proveExercises(first: number, count: number): void {
-  const share = folders.filter((_, at) => at % count === first)
-  test('there are exercises', () => expect(share.length).toBeGreaterThan(1))
-  for (const folder of share) prove(folder)
-}
-
 function prove(folder: string): void {
   const exercise = exerciseIn(folder)
   const seeds = seedsFor(exercise)
-  /** Nobody changes a world, so one beginning does for all. */
+  /** Worlds are immutable, so all tests share one initial state. */
   let known: World | undefined
   const usual = (): World => {
     known ??= beginExercise(exercise, filesOf(folder))
@@ -92,3 +85,7 @@ function prove(folder: string): void {
       })
     })
 }
+
+test('there are exercises', () => expect(folders.length).toBeGreaterThan(100))
+
+for (const folder of folders) prove(folder)

@@ -1,3 +1,0 @@
-import { proveExercises } from './prove.ts'
-
-proveExercises(1, 2)
