@@ -1,6 +1,5 @@
 /** The CRDs that kubefold ships, for custom resources whose CRD is not in the input. */
-import { GATEWAY_API } from '../../cluster/presets/gateway-api.ts'
-import { VOLUME_SNAPSHOTS } from '../../cluster/presets/volume-snapshots.ts'
+import { GATEWAY_API, VOLUME_SNAPSHOTS } from '../../cluster/presets/add-ons.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import { type TreeMap, treeAt } from '../../std/tree.ts'
 import { groupOf, kindOf, nameOf } from '../manifests/identity.ts'

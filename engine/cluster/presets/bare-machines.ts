@@ -13,8 +13,8 @@ import { kill } from '../faults/component-faults.ts'
 import { run } from '../run.ts'
 import { HOME } from '../terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../world.ts'
+import { FLANNEL } from './add-ons.ts'
 import { type ClusterShape, emptyWorld } from './cluster.ts'
-import { FLANNEL } from './flannel.ts'
 import { placesFor } from './kubeadm.ts'
 
 export interface Bare extends Omit<ClusterShape, 'machines'> {

@@ -5,10 +5,7 @@
 import type { FetchFailure, HttpRequest, HttpResponse } from '../../images/program.ts'
 import { KNOWN_AUTHORITY } from '../../images/trust.ts'
 import { addressOf } from '../internet.ts'
-import { ADD_ONS } from './add-ons.ts'
-import { FLANNEL } from './flannel.ts'
-import { GATEWAY_API } from './gateway-api.ts'
-import { VOLUME_SNAPSHOTS } from './volume-snapshots.ts'
+import { ADD_ONS, FLANNEL, GATEWAY_API, VOLUME_SNAPSHOTS } from './add-ons.ts'
 
 const SNAPSHOTTER = /^kubernetes-csi\/external-snapshotter$/
 

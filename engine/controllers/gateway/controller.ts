@@ -26,7 +26,7 @@ import {
 } from './objects.ts'
 import { gatewayStatus, isMine, routeStatus, servedListeners } from './statuses.ts'
 
-/** As the manifest in engine/cluster/presets/gateway-api.ts calls its Pods. */
+/** As the manifest in engine/cluster/presets/manifests/gateway-api.yaml calls its Pods. */
 const NAME = 'gateway-controller'
 
 type WithStatus = KubeObject & { readonly status?: unknown }

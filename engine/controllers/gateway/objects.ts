@@ -1,6 +1,6 @@
 /**
  * The objects of Gateway API, as far as this controller reads them: custom resources, whose definitions lie in
- * engine/cluster/presets/gateway-api.ts.
+ * engine/cluster/presets/manifests/gateway-api.yaml.
  *
  * Upstream: sigs.k8s.io/gateway-api, apis/v1
  */

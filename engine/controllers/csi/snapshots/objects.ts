@@ -1,6 +1,6 @@
 /**
  * The objects of snapshots, as far as they are read here: custom resources, whose definitions lie in
- * engine/cluster/presets/volume-snapshots.ts.
+ * engine/cluster/presets/manifests/volume-snapshots.
  *
  * Upstream: github.com/kubernetes-csi/external-snapshotter, client/apis/volumesnapshot/v1
  */

@@ -1,34 +1,11 @@
-/**
- * The manifest of the metrics server.
- *
- * Upstream: components.yaml of sigs.k8s.io/metrics-server
- */
-const inSystem = (kind: string, name = 'metrics-server'): string => `kind: ${kind}
+apiVersion: v1
+kind: ServiceAccount
 metadata:
   labels:
     k8s-app: metrics-server
-  name: ${name}
-  namespace: kube-system
-`
-
-const binding = (name: string, role: string): string => `apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  labels:
-    k8s-app: metrics-server
-  name: ${name}
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: ${role}
-subjects:
-- kind: ServiceAccount
   name: metrics-server
   namespace: kube-system
-`
-
-const METRICS_ACCESS = `apiVersion: v1
-${inSystem('ServiceAccount')}---
+---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -58,7 +35,13 @@ rules:
   verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-${inSystem('RoleBinding', 'metrics-server-auth-reader')}roleRef:
+kind: RoleBinding
+metadata:
+  labels:
+    k8s-app: metrics-server
+  name: metrics-server-auth-reader
+  namespace: kube-system
+roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: extension-apiserver-authentication-reader
@@ -67,13 +50,44 @@ subjects:
   name: metrics-server
   namespace: kube-system
 ---
-${binding('metrics-server:system:auth-delegator', 'system:auth-delegator')}---
-${binding('system:metrics-server', 'system:metrics-server')}`
-
-/** Says what Pods and nodes use, which `kubectl top` and autoscalers ask for. */
-export const METRICS_SERVER = `${METRICS_ACCESS}---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    k8s-app: metrics-server
+  name: metrics-server:system:auth-delegator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: system:auth-delegator
+subjects:
+- kind: ServiceAccount
+  name: metrics-server
+  namespace: kube-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    k8s-app: metrics-server
+  name: system:metrics-server
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: system:metrics-server
+subjects:
+- kind: ServiceAccount
+  name: metrics-server
+  namespace: kube-system
+---
 apiVersion: v1
-${inSystem('Service')}spec:
+kind: Service
+metadata:
+  labels:
+    k8s-app: metrics-server
+  name: metrics-server
+  namespace: kube-system
+spec:
   ports:
   - appProtocol: https
     name: https
@@ -84,7 +98,13 @@ ${inSystem('Service')}spec:
     k8s-app: metrics-server
 ---
 apiVersion: apps/v1
-${inSystem('Deployment')}spec:
+kind: Deployment
+metadata:
+  labels:
+    k8s-app: metrics-server
+  name: metrics-server
+  namespace: kube-system
+spec:
   selector:
     matchLabels:
       k8s-app: metrics-server
@@ -164,4 +184,3 @@ spec:
     namespace: kube-system
   version: v1beta1
   versionPriority: 100
-`

@@ -1,10 +1,4 @@
-/**
- * The network of Pods, for clusters that begin without one: on each node a Pod that tells the runtime how Pods are connected, and joins the
- * machine to the others.
- *
- * Upstream: Documentation/kube-flannel.yml of github.com/flannel-io/flannel
- */
-export const FLANNEL = `apiVersion: v1
+apiVersion: v1
 kind: Namespace
 metadata:
   name: kube-flannel
@@ -146,4 +140,3 @@ spec:
       - name: flannel-cfg
         configMap:
           name: kube-flannel-cfg
-`

@@ -1,12 +1,4 @@
-/**
- * Gateway API, which comes after Ingress: the definitions of its kinds.
- *
- * Upstream: config/crd/standard of sigs.k8s.io/gateway-api, v1.6.1
- * Left out: what its fields are for, in `kubectl explain`; GRPCRoute, TLSRoute, TCPRoute, UDPRoute, ListenerSet, BackendTLSPolicy.
- */
-
-/** Both versions of a kind have the same schema, and filters stand in two places: what is said twice is said by an alias. */
-export const GATEWAY_API = String.raw`apiVersion: apiextensions.k8s.io/v1
+apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
@@ -922,4 +914,3 @@ spec:
     served: true
     storage: true
     subresources: {}
-`

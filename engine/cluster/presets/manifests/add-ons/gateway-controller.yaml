@@ -1,5 +1,4 @@
-/** The manifest of a controller for Gateways. In life one chooses a product; this is none. */
-export const GATEWAY_CONTROLLER = `apiVersion: v1
+apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: gateway-controller
@@ -66,4 +65,3 @@ metadata:
   name: generic
 spec:
   controllerName: kubefold.example/gateway-controller
-`
