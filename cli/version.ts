@@ -1,5 +1,5 @@
 /** `kubefold version`. */
-import { LATEST } from '../engine/node/releases.ts'
+import { LATEST } from '../engine/images/registry/releases.ts'
 import manifest from '../package.json' with { type: 'json' }
 import { EXIT, type Subcommand } from './command.ts'
 

@@ -5,10 +5,11 @@
  */
 import { viewOf } from '../client/view.ts'
 import { type Files, noFiles } from '../images/file-tree.ts'
-import type { FetchFailure, HttpRequest, HttpResponse } from '../images/program.ts'
+import type { FetchFailure } from '../images/program.ts'
 import { isDaemon } from '../node/daemons.ts'
 import { askDuringTurn, serveRequest } from '../node/served-request.ts'
 import type { Dial, Outside } from '../node/turn.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { part } from '../std/part.ts'
 import { getSorted, sortedValues } from '../std/sorted.ts'
 import { atMachine, type Desk, obey } from './components.ts'

@@ -7,7 +7,8 @@
  *
  * Left out: requests other than GET, what is not text. Pods find only what the engine brings along.
  */
-import type { FetchFailure, HttpRequest, HttpResponse } from '../images/program.ts'
+import type { FetchFailure } from '../images/program.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { World } from './world.ts'
 
 export type Page = HttpResponse | FetchFailure

@@ -1,8 +1,10 @@
 /** The lines that nginx and many other servers write about each request. */
+
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { headerOf } from '../std/http.ts'
 import { MONTHS } from '../std/months.ts'
 import { EPOCH, unixTimestamp } from '../std/time.ts'
-import type { HttpRequest, HttpResponse, ProgramHost } from './program.ts'
-import { headerOf } from './web-server.ts'
+import type { ProgramHost } from './program.ts'
 
 /** `05/Jan/2026:09:00:00 +0000` */
 export function logTime(now: number): string {

@@ -1,5 +1,5 @@
 /** Whoever asks for names in a container: by the file that says which servers to ask, and where to look. */
-import { parseResolvConf, type ResolverConfig } from '../node/dns/resolver.ts'
+import { parseResolvConf, type ResolverConfig } from './dns/resolver.ts'
 import { type FileTree, isProblem } from './file-tree.ts'
 import type { ProgramHost } from './program.ts'
 

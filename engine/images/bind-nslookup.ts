@@ -5,10 +5,11 @@
  * Upstream: BIND 9.18's nslookup
  * Left out: its own prompt, options other than `-type`.
  */
-import { type Answer, absolute, type Query, type RecordType, type ResourceRecord } from '../node/dns/message.ts'
-import { candidates, type ResolverConfig } from '../node/dns/resolver.ts'
+
 import type { Finished } from '../shell/command.ts'
 import { type Asker, resolverConfig, reverseName } from './asker.ts'
+import { type Answer, absolute, type Query, type RecordType, type ResourceRecord } from './dns/message.ts'
+import { candidates, type ResolverConfig } from './dns/resolver.ts'
 
 const bare = (name: string): string => name.replace(/(.)\.$/, '$1')
 

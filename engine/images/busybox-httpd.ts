@@ -5,8 +5,11 @@
  * Upstream: busybox 1.36 (networking/httpd.c)
  * Left out: passwords, programs that make pages, its configuration.
  */
-import type { HttpResponse, ProgramHost } from './program.ts'
-import { pathOf, serving } from './web-server.ts'
+
+import type { HttpResponse } from '../std/http.ts'
+import { pathOf } from '../std/http.ts'
+import type { ProgramHost } from './program.ts'
+import { serving } from './web-server.ts'
 
 const HTML = ['Content-type', 'text/html'] as const
 

@@ -6,6 +6,7 @@
  * Left out: redirects, uploads of files, several addresses, the progress meter; a server that knows no TLS answers https as well.
  */
 import { absolutePath, type Command, type CommandHost, type Finished } from '../shell/command.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import {
   type Asked,
@@ -19,7 +20,7 @@ import {
   urlOf,
   waitFor,
 } from './http-clients.ts'
-import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure } from './program.ts'
+import { type FetchFailure, isFetchFailure } from './program.ts'
 import { certificateLines, mistrustOf } from './trust.ts'
 
 /** Options that take a value, by their letter; null: there is no letter. */

@@ -4,10 +4,11 @@
  * Upstream: BIND 9.18's dig, musl's getent
  * Left out: several questions at once, other databases than `hosts`.
  */
-import { type Answer, absolute, type Query, type RecordType, type ResourceRecord } from '../node/dns/message.ts'
-import { candidates, lookUp, type ResolverConfig } from '../node/dns/resolver.ts'
+
 import type { CommandHost, Finished } from '../shell/command.ts'
 import { type Asker, fileText, resolverConfig, reverseName } from './asker.ts'
+import { type Answer, absolute, type Query, type RecordType, type ResourceRecord } from './dns/message.ts'
+import { candidates, lookUp, type ResolverConfig } from './dns/resolver.ts'
 
 const TYPES: readonly string[] = ['A', 'AAAA', 'CNAME', 'NS', 'PTR', 'SOA', 'SRV', 'TXT', 'MX']
 

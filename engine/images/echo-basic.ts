@@ -6,8 +6,9 @@
  * Left out: TLS, HTTP/2, gRPC, web sockets, failures on demand.
  */
 import { parseDuration } from '../std/duration.ts'
-import { environmentOf, type HttpRequest, type HttpResponse, type ProgramHost } from './program.ts'
-import { headerOf, pathOf, plain, queryOf, serving } from './web-server.ts'
+import { type HttpRequest, type HttpResponse, headerOf, pathOf, queryOf } from '../std/http.ts'
+import { environmentOf, type ProgramHost } from './program.ts'
+import { plain, serving } from './web-server.ts'
 
 const portOf = (host: ProgramHost): string => environmentOf(host, 'HTTP_PORT') || '3000'
 

@@ -23,10 +23,11 @@ import { permission, shared } from '../controllers/gateway/sharing.ts'
 import { serversOf } from '../controllers/ingress/backends.ts'
 import { parseDuration } from '../std/duration.ts'
 import { withoutPort } from '../std/host.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { headerOf, pathOf } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
 import { passingOn, passTo, problem } from './passing-on.ts'
-import type { HttpRequest, HttpResponse, ProgramHost } from './program.ts'
-import { headerOf, pathOf } from './web-server.ts'
+import type { ProgramHost } from './program.ts'
 
 const valuesOf = ({ argv }: ProgramHost, flag: string): readonly string[] =>
   argv.flatMap((word) => (word.startsWith(`--${flag}=`) ? [word.slice(flag.length + 3)] : []))
@@ -106,7 +107,7 @@ function certificateAt(view: View, gateway: Gateway, port: number, request: Http
 }
 
 function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
-  const view = host.kernel().turn.at.outside!().look()
+  const view = host.watchedView()
   const gateway = view.get<Gateway>(GATEWAYS, valuesOf(host, 'gateway')[0] ?? '')
   const name = withoutPort(headerOf(request, 'host')).toLowerCase()
   const listener = gateway && listenerFor(view, gateway, port, name)

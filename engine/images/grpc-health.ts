@@ -4,7 +4,7 @@
  * Upstream: grpc.health.v1.Health
  * Left out: everything else that is said over gRPC.
  */
-import type { HttpRequest, HttpResponse } from './program.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
 
 export const HEALTH_CHECK = '/grpc.health.v1.Health/Check'
 

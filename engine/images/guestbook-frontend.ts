@@ -3,9 +3,11 @@
  * followers, so both Services have to work.
  */
 
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { pathOf, queryOf } from '../std/http.ts'
 import { accessLine } from './access-log.ts'
-import type { HttpRequest, HttpResponse, ProgramHost } from './program.ts'
-import { page, pathOf, plain, queryOf, serving } from './web-server.ts'
+import type { ProgramHost } from './program.ts'
+import { page, plain, serving } from './web-server.ts'
 
 const PAGE = `<html ng-app="redis">
   <head><title>Guestbook</title></head>

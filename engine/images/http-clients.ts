@@ -8,8 +8,9 @@
  */
 import { absolutePath, type Command, type CommandHost, type CommandOutput, type Finished } from '../shell/command.ts'
 import { dateText } from '../shell/commands/time.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Millis, seconds } from '../std/time.ts'
-import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure, type ProgramHost } from './program.ts'
+import { type FetchFailure, isFetchFailure, type ProgramHost } from './program.ts'
 
 /** Why nobody could be reached, as programs written in Go say it. */
 export const DIALLED: Readonly<Record<FetchFailure['error'], string>> = {

@@ -13,9 +13,10 @@ import { certificateFor } from '../controllers/ingress/certificates.ts'
 import { INGRESSES, isFor, OWN_CONTROLLER } from '../controllers/ingress/mine.ts'
 import { routeFor } from '../controllers/ingress/routes.ts'
 import { withoutPort } from '../std/host.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { headerOf, pathOf } from '../std/http.ts'
 import { passingOn, passTo, problem } from './passing-on.ts'
-import type { HttpRequest, HttpResponse, ProgramHost } from './program.ts'
-import { headerOf, pathOf } from './web-server.ts'
+import type { ProgramHost } from './program.ts'
 
 function passOn(view: View, ingresses: readonly Ingress[], request: HttpRequest, host: ProgramHost): HttpResponse {
   const [name, path] = [withoutPort(headerOf(request, 'host')), pathOf(request)]
@@ -26,7 +27,7 @@ function passOn(view: View, ingresses: readonly Ingress[], request: HttpRequest,
 }
 
 function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
-  const view = host.kernel().turn.at.outside!().look()
+  const view = host.watchedView()
   const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isFor(OWN_CONTROLLER, view, ingress))
   const answered = passOn(view, ingresses, request, host)
   return port === 443

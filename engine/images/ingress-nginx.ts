@@ -12,10 +12,11 @@ import { certificateFor } from '../controllers/ingress/certificates.ts'
 import { INGRESSES, isFor, NGINX_CONTROLLER } from '../controllers/ingress/mine.ts'
 import { type Matches, matchesPath, type Route, routeFor } from '../controllers/ingress/routes.ts'
 import { withoutPort } from '../std/host.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { headerOf, pathOf } from '../std/http.ts'
 import { errorPage } from './nginx/sites.ts'
 import { passingOn, passTo } from './passing-on.ts'
-import type { HttpRequest, HttpResponse, Program, ProgramHost } from './program.ts'
-import { headerOf, pathOf } from './web-server.ts'
+import type { Program, ProgramHost } from './program.ts'
 
 const PREFIX = 'nginx.ingress.kubernetes.io/'
 
@@ -126,7 +127,7 @@ const WEBHOOK_PORT = 8443
 
 function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
   if (port === WEBHOOK_PORT) return reviewed(request)
-  const view = host.kernel().turn.at.outside!().look()
+  const view = host.watchedView()
   const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isFor(NGINX_CONTROLLER, view, ingress))
   const answered = passOn(view, ingresses, request, host)
   return port === 443
@@ -150,7 +151,7 @@ ${LINE}
 export const ingressNginx: Program<string> = {
   run: (state, input, host) => {
     if (input.type !== 'start') return server.run(state, input, host)
-    const stdout = versionOf(host.kernel().container)
+    const stdout = versionOf(host.container)
     if (host.argv.includes('--version')) return ['', { stdout, exit: 0 }]
     const [next, output] = server.run(state, input, host)
     return [next, { stdout, ...output }]

@@ -9,13 +9,9 @@ import { kubectlCommand, type Send, STARTS_FOR } from '../kubectl/in-shell.ts'
 import { encodeQuery } from '../kubectl/query.ts'
 import { bodyText } from '../kubectl/session.ts'
 import type { Command, CommandInput } from '../shell/command.ts'
+import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
 import { DIALLED, urlOf } from './http-clients.ts'
-import {
-  isFetchFailure,
-  type ProgramHost,
-  type HttpRequest as ProgramRequest,
-  type HttpResponse as ProgramResponse,
-} from './program.ts'
+import { isFetchFailure, type ProgramHost } from './program.ts'
 
 const FOR_KUBELETS = /\/(?:log|exec|attach|portforward)$/
 

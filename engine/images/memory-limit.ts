@@ -4,4 +4,4 @@ import type { ProgramHost } from './program.ts'
 
 /** In bytes; zero without a limit. */
 export const memoryLimitOf = (host: ProgramHost): number =>
-  amountOf(host.kernel().container.resources?.limits?.memory as string | undefined)
+  amountOf(host.container.resources?.limits?.memory as string | undefined)

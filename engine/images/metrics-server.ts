@@ -5,10 +5,10 @@
  * Upstream: sigs.k8s.io/metrics-server (texts of v0.8)
  */
 import type { Node } from '../api/types.generated.ts'
-import { PERIOD, periodOf } from '../node/served-request.ts'
 import { klogLine } from '../std/klog.ts'
 import { EPOCH, type Millis } from '../std/time.ts'
 import type { Program, ProgramHost, ProgramOutput } from './program.ts'
+import { PERIOD, periodOf } from './request-period.ts'
 import { plain } from './web-server.ts'
 
 export interface MetricsServerState {
@@ -29,7 +29,7 @@ const addressOf = ({ status }: Node): string =>
   status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? ''
 
 function complaint(host: ProgramHost): string {
-  const nodes = host.kernel().turn.at.view.list<Node>('nodes')
+  const nodes = host.nodeView().list<Node>('nodes')
   const lines = nodes.map((node) => {
     const address = addressOf(node)
     const why = `tls: failed to verify certificate: x509: cannot validate certificate for ${address} because it doesn't contain any IP SANs`

@@ -5,12 +5,14 @@
  * Upstream: busybox 1.36, and its nc with `-z` as larger images have it
  * Left out: other record types than addresses; servers that speak neither HTTP nor UDP are not heard by nc, and nc does not listen.
  */
-import type { Answer, Query } from '../node/dns/message.ts'
-import { lookUp, nslookup, nslookupExitCode, nslookupText } from '../node/dns/resolver.ts'
+
 import { afterInput, type Command, type Finished } from '../shell/command.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Asker, resolverConfig, reverseName } from './asker.ts'
+import type { Answer, Query } from './dns/message.ts'
+import { lookUp, nslookup, nslookupExitCode, nslookupText } from './dns/resolver.ts'
 import { asking, type Caller, ERRNO, optionValue, waitFor } from './http-clients.ts'
-import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure } from './program.ts'
+import { type FetchFailure, isFetchFailure } from './program.ts'
 
 /** Asks the server that is named, or the one in /etc/resolv.conf. */
 export function lookUpName(host: Asker, argv: readonly string[]): Finished {

@@ -6,9 +6,10 @@
  */
 import type { Server } from '../controllers/ingress/backends.ts'
 import { withoutPort } from '../std/host.ts'
+import { type HttpRequest, type HttpResponse, headerOf, pathOf } from '../std/http.ts'
 import { type Millis, seconds } from '../std/time.ts'
-import { type HttpRequest, type HttpResponse, isFetchFailure, type Program, type ProgramHost } from './program.ts'
-import { headerOf, pathOf, plain, type Serving, serving } from './web-server.ts'
+import { isFetchFailure, type Program, type ProgramHost } from './program.ts'
+import { plain, type Serving, serving } from './web-server.ts'
 
 const HEALTH_PORT = 10254
 

@@ -13,7 +13,7 @@ import { page, serving } from './web-server.ts'
 
 /** The share of a processor that one request may have. */
 const speedOf = (host: ProgramHost): number => {
-  const limit = host.kernel().container.resources?.limits?.cpu as string | undefined
+  const limit = host.container.resources?.limits?.cpu as string | undefined
   return limit === undefined ? 1 : Math.min(1, milliOf(limit) / 1000)
 }
 

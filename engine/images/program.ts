@@ -5,49 +5,16 @@
  *
  * Left out: programs that talk to the kernel otherwise than by files, signals, ports and time.
  */
-import type { Container } from '../api/types.generated.ts'
-import type { Answer, Query } from '../node/dns/message.ts'
-import type { PodRecord } from '../node/kubelet/pod-record.ts'
-import type { ContainerRecord } from '../node/runtime/runtime.ts'
-import type { Turn } from '../node/turn.ts'
+
+import type { Container, Pod } from '../api/types.generated.ts'
+import type { View } from '../client/controller.ts'
 import type { Draw } from '../std/draw.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
+import type { Answer, Query } from './dns/message.ts'
 import type { FileTree } from './file-tree.ts'
 
 export type SignalName = 'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGUSR1' | 'SIGUSR2' | 'SIGQUIT'
-
-export interface HttpRequest {
-  readonly method: string
-  readonly path: string
-  readonly headers: readonly (readonly [name: string, value: string])[]
-  readonly body: string
-  /** `10.244.1.7:41234` */
-  readonly remote: string
-  /** The address and port that were dialled; for the server, its own. */
-  readonly local: string
-  /** Over TLS. */
-  readonly isSecure?: boolean
-  /** Over TLS a server hears by which name and port it was dialled. */
-  readonly dialled?: string
-  /** What a client of TLS shows of itself: PEM. */
-  readonly certificate?: string
-  /** No HTTP but a packet by UDP: the body is what was sent, and the answer's body what comes back. */
-  readonly isDatagram?: true
-  /** It is content with what a watch has to tell until now, and asks again. */
-  readonly looksAgain?: true
-}
-
-export interface HttpResponse {
-  readonly code: number
-  readonly headers?: readonly (readonly [name: string, value: string])[]
-  readonly body: string
-  /** How long the server takes to answer. */
-  readonly after?: Millis
-  /** What the name that was asked for stood for. */
-  readonly address?: string
-  /** What a server of TLS showed first: PEM, or KNOWN_AUTHORITY. */
-  readonly certificate?: string
-}
 
 /** What happens to a process. */
 export type ProgramInput =
@@ -87,19 +54,15 @@ export interface ProgramHost {
   readonly fetch: (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure
   /** A question to a name server; undefined when nobody answers. */
   readonly ask?: (nameserver: string, query: Query) => Answer | undefined
-  /** A program of the image itself, by path or by name. */
-  readonly executable: (path: string) => Program | undefined
   /** Ports of the pod that are taken, by any of its containers. */
   readonly isListening: (port: number) => boolean
-  readonly kernel: () => Kernel
-}
-
-/** What the kernel knows of this container, its Pod and the machine: for `ip`, `ps`, `df`, `ping` and their like. */
-export interface Kernel {
-  readonly turn: Turn
-  readonly pod: PodRecord
+  /** The spec of the container that the process runs in. */
   readonly container: Container
-  readonly running: ContainerRecord
+  readonly pod: Pod
+  /** The API objects as the node sees them. */
+  readonly nodeView: () => View
+  /** The API objects as a program with its own watch sees them. */
+  readonly watchedView: () => View
 }
 
 export interface FetchFailure {
@@ -135,7 +98,7 @@ export interface ProgramOutput {
 }
 
 /** `State` is plain data. */
-export interface Program<State = unknown> {
+export interface Program<State = unknown, Host extends ProgramHost = ProgramHost> {
   /** Its environment is worked out only for those that look. */
   readonly ignoresEnvironment?: true
   /** What it does when it starts, if that never depends on anything but its ports being free; and the state it is in then. */
@@ -144,7 +107,7 @@ export interface Program<State = unknown> {
   readonly reads?: true
   /** Where something is mounted there, it begins otherwise. */
   readonly readsBelow?: string
-  readonly run: (state: State | undefined, input: ProgramInput, host: ProgramHost) => readonly [State, ProgramOutput]
+  readonly run: (state: State | undefined, input: ProgramInput, host: Host) => readonly [State, ProgramOutput]
 }
 
 export const SIGNAL_NUMBERS: Readonly<Record<SignalName, number>> = {

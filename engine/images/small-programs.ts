@@ -1,7 +1,6 @@
 /** Programs that need a few lines each: one that crashes, one that eats memory, plain listeners. */
 import { seconds, timestamp } from '../std/time.ts'
 import { environmentOf, type Program, type ProgramHost } from './program.ts'
-import { anyProgram, standInAnswer, standInBanner } from './stand-in.ts'
 import { page, plain, serving } from './web-server.ts'
 
 /** Comes up, complains and goes: for seeing what Kubernetes does about it. */
@@ -16,7 +15,7 @@ export const crash: Program<null> = {
 /** It belongs to root and says whom it runs as: root, unless nobody may become more than he is. */
 export const nonewprivs: Program<null> = {
   run: (_state, _input, host) => {
-    const mayRise = host.kernel().container.securityContext?.allowPrivilegeEscalation ?? true
+    const mayRise = host.container.securityContext?.allowPrivilegeEscalation ?? true
     return [null, { stdout: `Effective uid: ${mayRise ? 0 : host.user.uid}\n`, exit: 0 }]
   },
 }
@@ -66,10 +65,6 @@ export const agent = serving({
 /** A server whose protocol is not spoken here: it can be connected to, and that is all. */
 export const listener = (port: number, ready: string, answer = plain('', 400)): Program<string> =>
   serving({ ports: [port], banner: `${ready}\n`, answer: () => answer, ends: { SIGTERM: 0, SIGINT: 0 } })
-
-/** A server of which nothing is modelled but that it runs, there or where its container says: whoever asks it learns that. */
-export const standIn = (port: number): Program<string> | Program<null> =>
-  port === 0 ? anyProgram : listener(port, standInBanner([port]).trimEnd(), standInAnswer)
 
 export const httpd = serving({
   ports: [80],

@@ -7,11 +7,11 @@
  *   signals           prints each signal and stays
  *   crash SECONDS N   exits with N
  */
+
+import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../std/http.ts'
 import { seconds } from '../std/time.ts'
 import {
   environmentOf,
-  type HttpRequest,
-  type HttpResponse,
   type Program,
   type ProgramHost,
   type ProgramInput,
@@ -19,7 +19,7 @@ import {
   SIGNAL_NUMBERS,
   type SignalName,
 } from './program.ts'
-import { pathOf, plain, queryOf } from './web-server.ts'
+import { plain } from './web-server.ts'
 
 interface State {
   readonly mode: 'web' | 'hog' | 'signals' | 'crash'

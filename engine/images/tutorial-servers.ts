@@ -6,20 +6,14 @@
  * Left out: their pages for browsers, WebSockets, options but the port.
  */
 
-import { linkLocal, macOf } from '../node/network/hardware.ts'
+import { linkLocal, macOf } from '../std/hardware.ts'
+import { type HttpRequest, headerOf, pathOf } from '../std/http.ts'
 import { microTimestamp } from '../std/time.ts'
 import { accessLine, logTime } from './access-log.ts'
 import { addressOf } from './dig.ts'
 import { errorPage } from './nginx/sites.ts'
-import {
-  environmentOf,
-  type HttpRequest,
-  isFetchFailure,
-  type Program,
-  type ProgramHost,
-  unhandled,
-} from './program.ts'
-import { headerOf, pathOf, plain, serving } from './web-server.ts'
+import { environmentOf, isFetchFailure, type Program, type ProgramHost, unhandled } from './program.ts'
+import { plain, serving } from './web-server.ts'
 
 /** Google's hello-app: who answers, in three lines. */
 export const helloApp = (version: string): Program<string> =>
@@ -108,7 +102,7 @@ export const echoServer = serving({
 })
 
 function ownAddresses(host: ProgramHost, { local }: HttpRequest): readonly string[] {
-  const own = linkLocal(macOf('pod', host.kernel().pod.pod.metadata.uid))
+  const own = linkLocal(macOf('pod', host.pod.metadata.uid))
   return ['127.0.0.1', '::1', local.slice(0, local.lastIndexOf(':')), own]
 }
 

@@ -2,20 +2,22 @@
  * The frame of every program that does nothing but serve: it listens from the start, answers each request by itself, and
  * goes when it is asked to.
  */
-import type { HttpRequest, HttpResponse, Program, ProgramHost, ProgramOutput, SignalName } from './program.ts'
 
-export interface Serving {
-  readonly ports: readonly number[] | ((host: ProgramHost) => readonly number[])
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import type { Program, ProgramHost, ProgramOutput, SignalName } from './program.ts'
+
+export interface Serving<Host extends ProgramHost = ProgramHost> {
+  readonly ports: readonly number[] | ((host: Host) => readonly number[])
   /** What it prints when it is up. */
-  readonly banner?: string | ((host: ProgramHost) => string)
-  readonly answer: (request: HttpRequest, host: ProgramHost) => HttpResponse
+  readonly banner?: string | ((host: Host) => string)
+  readonly answer: (request: HttpRequest, host: Host) => HttpResponse
   /** One line per request, for servers that keep an access log. */
-  readonly log?: (request: HttpRequest, response: HttpResponse, host: ProgramHost) => string
+  readonly log?: (request: HttpRequest, response: HttpResponse, host: Host) => string
   /** Signals that end it, and with which code. */
   readonly ends?: Partial<Readonly<Record<SignalName, number>>>
   readonly needsEnvironment?: true
   /** What it does instead, where it is asked something, does not find the files that it needs, or may not write them. */
-  readonly instead?: (host: ProgramHost) => ProgramOutput | undefined
+  readonly instead?: (host: Host) => ProgramOutput | undefined
 }
 
 /** An option at the end is a question to a program, and no wish for a server. */
@@ -33,10 +35,13 @@ const opened = (listens: readonly number[], stdout: string | undefined): Program
   stdout === undefined ? { listens } : { listens, stdout }
 
 /** Where neither ports nor banner depend on anything. */
-const beginningOf = ({ ports, banner }: Serving): readonly [string, ProgramOutput] | undefined =>
+const beginningOf = <Host extends ProgramHost>({
+  ports,
+  banner,
+}: Serving<Host>): readonly [string, ProgramOutput] | undefined =>
   typeof ports === 'function' || typeof banner === 'function' ? undefined : [UP, opened(ports, banner)]
 
-function begin({ ports, banner, instead }: Serving, host: ProgramHost): ProgramOutput {
+function begin<Host extends ProgramHost>({ ports, banner, instead }: Serving<Host>, host: Host): ProgramOutput {
   const other = instead?.(host)
   if (other) return other
   const wanted = typeof ports === 'function' ? ports(host) : ports
@@ -46,7 +51,7 @@ function begin({ ports, banner, instead }: Serving, host: ProgramHost): ProgramO
   return opened(wanted, typeof banner === 'function' ? banner(host) : banner)
 }
 
-export const serving = (server: Serving): Program<string> => {
+export const serving = <Host extends ProgramHost = ProgramHost>(server: Serving<Host>): Program<string, Host> => {
   const { answer, log, ends = ENDS, needsEnvironment } = server
   const beginning = beginningOf(server)
   return {
@@ -80,27 +85,3 @@ const TAG = /^\s*<(?:!doctype html|html|head|script|iframe|h1|div|font|table|a|s
 
 /** Programs written in Go say what a text is by how it begins. */
 export const sniffed = (body: string): HttpResponse => (TAG.test(body) ? page(body) : plain(body))
-
-/** Of a header by its name in small letters. */
-export const headerOf = ({ headers }: HttpRequest, wanted: string, otherwise = ''): string =>
-  headers.find(([name]) => name.toLowerCase() === wanted)?.[1] ?? otherwise
-
-/** The path without what follows a question mark. */
-export const pathOf = ({ path }: HttpRequest): string => path.split('?', 1)[0]!
-
-export function queryOf({ path }: HttpRequest): ReadonlyMap<string, string> {
-  const query = path.split('?')[1] ?? ''
-  const pairs = query
-    .split('&')
-    .filter(Boolean)
-    .map((pair) => pair.split('='))
-  return new Map(pairs.map(([key = '', value = '']) => [decode(key), decode(value)]))
-}
-
-function decode(text: string): string {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '))
-  } catch {
-    return text
-  }
-}

@@ -4,8 +4,10 @@
  * Upstream: the official image; wp-admin/install.php
  * Left out: installing it, everything after that, whether the database takes its password.
  */
-import { environmentOf, type HttpRequest, type HttpResponse, isFetchFailure, type ProgramHost } from './program.ts'
-import { page, pathOf, serving } from './web-server.ts'
+
+import { type HttpRequest, type HttpResponse, pathOf } from '../std/http.ts'
+import { environmentOf, isFetchFailure, type ProgramHost } from './program.ts'
+import { page, serving } from './web-server.ts'
 
 const INSTALL = '/wp-admin/install.php'
 

@@ -8,16 +8,10 @@
  */
 import type { Finished } from '../shell/command.ts'
 import { dateText } from '../shell/commands/time.ts'
+import type { HttpRequest } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
 import { ancestors, isProblem } from './file-tree.ts'
-import {
-  type HttpRequest,
-  isFetchFailure,
-  type Program,
-  type ProgramHost,
-  type ProgramOutput,
-  type SignalName,
-} from './program.ts'
+import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput, type SignalName } from './program.ts'
 import { plain } from './web-server.ts'
 
 interface Entry {

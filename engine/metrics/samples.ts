@@ -6,10 +6,10 @@
  * Left out: that kubelets are asked at different moments.
  */
 import type { Node, Pod } from '../api/types.generated.ts'
+import { PERIOD, periodOf } from '../images/request-period.ts'
 import { containerNamed } from '../node/kubelet/container-kind.ts'
 import type { PodRecord } from '../node/kubelet/pod-record.ts'
 import type { ContainerRecord } from '../node/runtime/runtime.ts'
-import { PERIOD, periodOf } from '../node/served-request.ts'
 import { type Millis, seconds, timestamp } from '../std/time.ts'
 import { cpuText, memoryText, sumOfUse, type Use, useOfContainer } from './use.ts'
 

@@ -8,8 +8,8 @@
 import { milliOf } from '../api/quantity-units.ts'
 import type { Container } from '../api/types.generated.ts'
 import { habitOf, workFor } from '../images/habits.ts'
+import { PERIOD } from '../images/request-period.ts'
 import type { Process } from '../node/runtime/process.ts'
-import { PERIOD } from '../node/served-request.ts'
 import type { Millis } from '../std/time.ts'
 
 export interface Use {

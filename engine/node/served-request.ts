@@ -1,7 +1,10 @@
 /** A request that has found its way to a pod of this machine: the server in it answers, and what that changes stays changed. */
+
 import type { Order } from '../client/component.ts'
-import type { FetchFailure, HttpRequest, HttpResponse } from '../images/program.ts'
-import { type Millis, seconds } from '../std/time.ts'
+import type { FetchFailure } from '../images/program.ts'
+import { PERIOD, periodOf } from '../images/request-period.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import type { Millis } from '../std/time.ts'
 import type { MachineFact } from './fact.ts'
 import { askPod, listenerOn } from './kubelet/local-request.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
@@ -10,11 +13,6 @@ import type { Answered } from './runtime/process.ts'
 import { withProcess } from './runtime/runtime.ts'
 import type { Machine } from './slice.ts'
 import { type AtMachine, keepRecord, recordOf, type Turn } from './turn.ts'
-
-/** Requests are counted by quarters of a minute, as often as a metrics server asks how much was done. */
-export const PERIOD: Millis = seconds(15)
-
-export const periodOf = (now: Millis): Millis => Math.floor(now / PERIOD) * PERIOD
 
 function oneMore(answered: Answered | undefined, now: Millis): Answered {
   const since = periodOf(now)

@@ -5,7 +5,7 @@
  */
 import type { Node, Pod } from '../../api/types.generated.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
-import { minorOf } from '../../node/releases.ts'
+import { minorOf } from '../../images/registry/releases.ts'
 import type { Unmet } from './grade.ts'
 
 const kubeletOf = (node: unknown): string => (node as Node | undefined)?.status?.nodeInfo?.kubeletVersion ?? ''

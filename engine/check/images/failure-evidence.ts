@@ -1,8 +1,8 @@
 /** Collects what a failing container left behind, for judging whether its failure is real. */
 import type { Container, ContainerStatus, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { probedPortsOf } from '../../images/stand-in/ports.ts'
 import { recordIn } from '../../node/kubelet/resting-pod.ts'
+import { probedPortsOf } from '../../node/programs/stand-in/ports.ts'
 import { imageOf } from '../../node/runtime/image-store.ts'
 import { textOf } from '../../node/runtime/process.ts'
 import { getSorted } from '../../std/sorted.ts'

@@ -7,9 +7,9 @@
  */
 import { isAnswering } from '../../etcd/raft/group.ts'
 import type { Member } from '../../etcd/raft/member.ts'
-import type { HttpRequest, HttpResponse } from '../../images/program.ts'
 import { readCertificate } from '../../std/certificate.ts'
 import { sha1 } from '../../std/digests.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { alarms, compact, defragment, hash, snapshot, status } from './etcd-care.ts'

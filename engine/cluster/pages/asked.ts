@@ -2,8 +2,8 @@
 import type { Draft, KubeObject, ResourceName } from '../../api/object.ts'
 import { looking } from '../../apiserver/bootstrap/look.ts'
 import { listObjects } from '../../etcd/store.ts'
-import type { HttpResponse } from '../../images/program.ts'
 import { expositionText, type Family } from '../../metrics/exposition/text.ts'
+import type { HttpResponse } from '../../std/http.ts'
 import { atOf, type World } from '../world.ts'
 
 export type Program = 'coredns' | 'etcd' | 'kube-controller-manager' | 'kube-proxy' | 'kube-scheduler' | 'kubelet'

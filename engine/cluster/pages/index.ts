@@ -3,9 +3,9 @@
  * counts anything for it.
  */
 import type { BehindAnswer, PageQuestion } from '../../apiserver/server.ts'
-import type { HttpRequest, HttpResponse } from '../../images/program.ts'
 import { listenerOn } from '../../node/kubelet/local-request.ts'
 import { recordIn } from '../../node/kubelet/resting-pod.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { getSorted, hasSorted } from '../../std/sorted.ts'
 import { machineOf, type World } from '../world.ts'
 import { apiServerPage } from './api-server-pages.ts'

@@ -2,8 +2,9 @@
  * The internet as far as the engine brings it along: what projects publish for people to install, by the addresses that their guides name
  * (whichever version is asked for, it is the one there is), and the first of all pages, which guides have a Pod fetch.
  */
-import type { FetchFailure, HttpRequest, HttpResponse } from '../../images/program.ts'
+import type { FetchFailure } from '../../images/program.ts'
 import { KNOWN_AUTHORITY } from '../../images/trust.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { addressOf } from '../internet.ts'
 import { ADD_ONS, FLANNEL, GATEWAY_API, VOLUME_SNAPSHOTS } from './add-ons.ts'
 

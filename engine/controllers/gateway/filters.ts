@@ -1,7 +1,8 @@
 /** What a route changes in a request on its way in, in the answer on its way out, and where it sends somebody instead. */
-import type { HttpRequest, HttpResponse } from '../../images/program.ts'
-import { headerOf } from '../../images/web-server.ts'
+
 import { withoutPort } from '../../std/host.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
+import { headerOf } from '../../std/http.ts'
 import type { Filter, HeaderChanges, Listener, PathChange, Redirect, RouteMatch } from './objects.ts'
 
 type Headers = NonNullable<HttpResponse['headers']>

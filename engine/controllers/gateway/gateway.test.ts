@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { HttpRequest } from '../../images/program.ts'
+import type { HttpRequest } from '../../std/http.ts'
 import { filtered, redirected } from './filters.ts'
 import { common, covers, precisionOf } from './hosts.ts'
 import type { PathChange, RouteMatch } from './objects.ts'

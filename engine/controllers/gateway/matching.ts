@@ -5,8 +5,8 @@
  * Upstream: sigs.k8s.io/gateway-api, apis/v1/httproute_types.go
  */
 import type { View } from '../../client/controller.ts'
-import type { HttpRequest } from '../../images/program.ts'
-import { headerOf, pathOf, queryOf } from '../../images/web-server.ts'
+import type { HttpRequest } from '../../std/http.ts'
+import { headerOf, pathOf, queryOf } from '../../std/http.ts'
 import { byAge, isBelow } from '../ingress/precedence.ts'
 import { covers, precisionOf } from './hosts.ts'
 import { faultsOf, hangsOn, hostsAt, isServed } from './listeners.ts'

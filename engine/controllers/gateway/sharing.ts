@@ -3,8 +3,8 @@
  *
  * Upstream: sigs.k8s.io/gateway-api, apis/v1/httproute_types.go; fetch.spec.whatwg.org
  */
-import type { HttpRequest, HttpResponse } from '../../images/program.ts'
-import { headerOf } from '../../images/web-server.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
+import { headerOf } from '../../std/http.ts'
 import type { Filter, Sharing } from './objects.ts'
 
 type Headers = NonNullable<HttpResponse['headers']>

@@ -5,9 +5,10 @@
  * Upstream: nginx, src/http/{ngx_http_core_module.c,modules}
  */
 import { withoutPort } from '../../std/host.ts'
+import { type HttpRequest, type HttpResponse, headerOf, pathOf } from '../../std/http.ts'
 import { isProblem } from '../file-tree.ts'
-import { type HttpRequest, type HttpResponse, isFetchFailure, type ProgramHost } from '../program.ts'
-import { headerOf, page, pathOf } from '../web-server.ts'
+import { isFetchFailure, type ProgramHost } from '../program.ts'
+import { page } from '../web-server.ts'
 import type { Directive } from './configuration.ts'
 
 interface Asked {

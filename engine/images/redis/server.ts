@@ -4,8 +4,10 @@
  *
  * Left out: persistence; the real protocol; passwords.
  */
+
+import { queryOf } from '../../std/http.ts'
 import type { Program, ProgramHost, ProgramInput, ProgramOutput } from '../program.ts'
-import { plain, queryOf, serving } from '../web-server.ts'
+import { plain, serving } from '../web-server.ts'
 import { type Holdings, markedText, obey, plainText } from './commands.ts'
 import { type Settings, settingsIn, USUAL } from './settings.ts'
 

@@ -5,7 +5,6 @@
  * Left out: packages of Fedora and CentOS, which are taken for Debian.
  */
 
-import { ALL_SERIES, besideOf, RELEASES } from '../../node/releases.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { ancestors, directory, type Files, noFiles, withText } from '../file-tree.ts'
 import { imagesIn, type Known, nginx, server } from './everyday-images.ts'
@@ -15,6 +14,7 @@ import { ALPINE, ALPINE_TOOLS, beside, DEBIAN, packed, redis, UBUNTU, withShell 
 import type { ImageReference } from './image-reference.ts'
 import { officialImages } from './official-images.ts'
 import { otherImages } from './other-images.ts'
+import { ALL_SERIES, besideOf, RELEASES } from './releases.ts'
 
 const guestbook = (tags: readonly string[]): Known =>
   packed('guestbook-frontend', '/usr/local/bin/apache2-foreground', tags, 165, { tools: ['curl'] })

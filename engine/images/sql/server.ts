@@ -4,9 +4,11 @@
  *
  * Left out: accounts other than the first, replicas of PostgreSQL, the real protocols.
  */
+
+import { queryOf } from '../../std/http.ts'
 import { isProblem } from '../file-tree.ts'
 import { environmentOf, type Program, type ProgramHost, type ProgramInput, type ProgramOutput } from '../program.ts'
-import { plain, queryOf } from '../web-server.ts'
+import { plain } from '../web-server.ts'
 import { carryOut, type Databases, type Result } from './database.ts'
 import { ALL, caughtUp, type Following, orderIn, settingsIn, variableOf } from './replication.ts'
 import { readStatement } from './statement.ts'

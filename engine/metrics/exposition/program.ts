@@ -5,7 +5,7 @@
  * Left out: what Go's runtime tells (memory, goroutines, garbage), and what programs count: requests, durations, errors.
  */
 import { serverVersion } from '../../api/discovery.ts'
-import { LATEST, minorOf } from '../../node/releases.ts'
+import { LATEST, minorOf } from '../../images/registry/releases.ts'
 import type { Millis } from '../../std/time.ts'
 import { featureMetrics } from './features.ts'
 import { unixSeconds } from './resource.ts'

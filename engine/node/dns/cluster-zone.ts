@@ -6,9 +6,17 @@
  * Upstream: coredns/coredns, plugin/kubernetes and plugin/backend_lookup.go
  * Left out: zone transfers, multicluster zones, namespace_labels and the label selectors, IPv6.
  */
+
+import {
+  type Answer,
+  absolute,
+  answerOf,
+  canonical,
+  type Query,
+  type ResourceRecord,
+} from '../../images/dns/message.ts'
 import { parseIpv4 } from '../../std/ipv4.ts'
 import { type DnsEndpoint, type DnsView, dnsIndex } from './dns-view.ts'
-import { type Answer, absolute, answerOf, canonical, type Query, type ResourceRecord } from './message.ts'
 
 export interface ZoneOptions {
   readonly zone: string

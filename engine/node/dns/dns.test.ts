@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import { answerOf, type Query, recordText } from '../../images/dns/message.ts'
+import { lookUp, nslookup, parseResolvConf } from '../../images/dns/resolver.ts'
 import { smallService, smallSlice } from '../network/small-cluster.ts'
 import { parseCorefile, unknownPlugins } from './corefile.ts'
 import type { DnsView } from './dns-view.ts'
-import { answerOf, type Query, recordText } from './message.ts'
-import { lookUp, nslookup, parseResolvConf } from './resolver.ts'
 import { type DnsServer, resolve } from './server.ts'
 
 const COREFILE = `.:53 {

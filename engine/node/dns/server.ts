@@ -6,11 +6,19 @@
  * Upstream: coredns/coredns
  * Left out: what the cache keeps (an answer from it is the same but for its TTL), autopath, hosts, rewrite, template.
  */
+
+import {
+  type Answer,
+  answerOf,
+  canonical,
+  isWithin,
+  type Query,
+  type ResourceRecord,
+} from '../../images/dns/message.ts'
 import type { Draw } from '../../std/draw.ts'
 import { answerInZone, type Lookup, reverseAnswer, type Zone, type ZoneOptions } from './cluster-zone.ts'
 import { type Directive, optionOf, parseCorefile, pluginOf, type ServerBlock } from './corefile.ts'
 import type { DnsView } from './dns-view.ts'
-import { type Answer, answerOf, canonical, isWithin, type Query, type ResourceRecord } from './message.ts'
 
 /** The world's name servers: what `forward` asks. Without one, nobody answers. */
 export type Upstream = (query: Query, servers: readonly string[]) => Answer

@@ -6,8 +6,9 @@
  */
 import type { Draft } from '../../api/object.ts'
 import { DIALLED } from '../../images/http-clients.ts'
-import { type FetchFailure, type HttpRequest, type HttpResponse, isFetchFailure } from '../../images/program.ts'
+import { type FetchFailure, isFetchFailure } from '../../images/program.ts'
 import { textOfBase64 } from '../../std/base64.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import { isMap, type Tree, treeAt } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'

@@ -6,10 +6,10 @@
  * Left out: answering questions: what apt would ask about is not done without -y.
  */
 
-import type { ProgramHost } from '../../images/program.ts'
+import { compareVersions, isSeries, releasesIn } from '../../images/registry/releases.ts'
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { compareVersions, isSeries, releasesIn } from '../releases.ts'
+import type { NodeHost } from '../programs/node-host.ts'
 import {
   type Installed,
   isPackage,
@@ -260,7 +260,7 @@ function workFor(desk: Desk): Work {
   return fails(`${argv[0]}: kubefold models only update, install and upgrade\n`)
 }
 
-export const apt = (host: ProgramHost): Command<null> => ({
+export const apt = (host: NodeHost): Command<null> => ({
   run: (_state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     const { first, takes, after } = workFor({ command, isAtTerminal: host.isAtTerminal })
@@ -318,7 +318,7 @@ function cache(desk: Desk, verb: string, names: readonly string[]): CommandOutpu
 
 const answering =
   (answer: (desk: Desk, verb: string, names: readonly string[]) => CommandOutput) =>
-  (host: ProgramHost): Command<null> => ({
+  (host: NodeHost): Command<null> => ({
     run: (_state, _input, command) => {
       const [verb = '', ...names] = command.argv.slice(1).filter((word) => !word.startsWith('-'))
       return [null, answer({ command, isAtTerminal: host.isAtTerminal }, verb, names)]

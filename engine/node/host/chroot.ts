@@ -6,18 +6,18 @@
  */
 
 import { normalPath } from '../../images/file-tree.ts'
-import type { ProgramHost } from '../../images/program.ts'
 import type { Command } from '../../shell/command.ts'
+import type { NodeHost } from '../programs/node-host.ts'
 import { HOST } from '../slice.ts'
 import { onLogin } from './shell.ts'
 import { beginTalk, goOn, type Talk, type Talked } from './talk.ts'
 
-const isWholeMachine = (host: ProgramHost, path: string): boolean =>
+const isWholeMachine = (host: NodeHost, path: string): boolean =>
   host.files().mounts.some(({ at, source }) => at === path && source.trimEnd() === 'host')
 
 const SHELLS: ReadonlySet<string | undefined> = new Set([undefined, 'sh', 'bash', '/bin/sh', '/bin/bash'])
 
-function enter(host: ProgramHost, [, root = 'DIRECTORY', ...words]: readonly string[]): Talked {
+function enter(host: NodeHost, [, root = 'DIRECTORY', ...words]: readonly string[]): Talked {
   if (!isWholeMachine(host, normalPath(root)))
     return [null, { stderr: `chroot: kubefold models only a root that is a node's own, not ${root}\n`, exit: 1 }]
   const { turn } = host.kernel()
@@ -33,7 +33,7 @@ function enter(host: ProgramHost, [, root = 'DIRECTORY', ...words]: readonly str
   return beginTalk(turn, HOST, session, terminal)
 }
 
-export const chroot = (host: ProgramHost): Command<Talk | null> => ({
+export const chroot = (host: NodeHost): Command<Talk | null> => ({
   run: (talk, input, { argv }) => {
     if (talk) return goOn(host.kernel().turn, talk, input)
     return input.type === 'signal' ? [null, { exit: 130 }] : enter(host, argv)

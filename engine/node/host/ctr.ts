@@ -7,7 +7,6 @@
  * platforms other than the machine's, of which most images have some.
  */
 
-import type { ProgramHost } from '../../images/program.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchImage } from '../../images/registry/registry.ts'
@@ -20,6 +19,7 @@ import { recordsIn } from '../kubelet/resting-pod.ts'
 import { nodeChanged } from '../node.ts'
 import { imageIn } from '../podman/archives.ts'
 import { inRegistry } from '../podman/registries.ts'
+import type { NodeHost } from '../programs/node-host.ts'
 import { type ImageOnDisk, withImage } from '../runtime/image-store.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
 import type { Turn } from '../turn.ts'
@@ -238,7 +238,7 @@ const readsInput = (host: CommandHost): boolean => {
   return words[1] === 'import' && words[2] === '-'
 }
 
-export const ctr = (program: ProgramHost): Command<string> =>
+export const ctr = (program: NodeHost): Command<string> =>
   afterInput(readsInput, (input, host) => {
     const { turn } = program.kernel()
     const { namespace, words, flags } = lineOf(host)

@@ -8,11 +8,11 @@
 
 import { directory, type FileNode, type Files, noFiles, textFile, withText } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
+import { LATEST } from '../../images/registry/releases.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { certificateText, pemText } from '../../std/certificate.ts'
 import { rememberedWhile } from '../../std/remembered.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
-import { LATEST } from '../releases.ts'
 import type { Machine, MachineIdentity } from '../slice.ts'
 import { kubeletConfiguration, RUNTIME_ENDPOINT } from './kubelet-configuration.ts'
 import { installedTexts } from './packages.ts'

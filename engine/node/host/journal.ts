@@ -6,7 +6,7 @@
  * Left out: most lines of a start that say nothing to an administrator, lines about pods that are gone, the versions of earlier starts, other units than these two.
  */
 
-import type { ProgramHost } from '../../images/program.ts'
+import { LATEST } from '../../images/registry/releases.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { MONTHS } from '../../std/months.ts'
@@ -14,7 +14,7 @@ import { EPOCH, type Millis, minutes, parseUnix, seconds, timestamp } from '../.
 import { manifestsOf } from '../kubelet/manifest.ts'
 import type { Failure, PodRecord } from '../kubelet/pod-record.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
-import { LATEST } from '../releases.ts'
+import type { NodeHost } from '../programs/node-host.ts'
 import type { Machine } from '../slice.ts'
 import type { Turn } from '../turn.ts'
 import { fileOn } from './files.ts'
@@ -328,7 +328,7 @@ function wishOf(argv: readonly string[], now: Millis): Wish | string {
   }
 }
 
-function textOf({ turn }: ReturnType<ProgramHost['kernel']>, wish: Wish): string {
+function textOf({ turn }: ReturnType<NodeHost['kernel']>, wish: Wish): string {
   const lines = journalOf(turn, wish.units).filter(({ at }) => at >= wish.since)
   const shown = wish.most === Number.POSITIVE_INFINITY ? lines : wish.most === 0 ? [] : lines.slice(-wish.most)
   const ordered = wish.newestFirst ? shown.toReversed() : shown
@@ -339,7 +339,7 @@ function textOf({ turn }: ReturnType<ProgramHost['kernel']>, wish: Wish): string
 const PERIOD = seconds(1)
 
 /** `told`: up to when lines were shown. */
-export const journalctl = (host: ProgramHost): Command<{ readonly told: Millis }> => ({
+export const journalctl = (host: NodeHost): Command<{ readonly told: Millis }> => ({
   run: (state, input, command: CommandHost): readonly [{ readonly told: Millis }, CommandOutput] => {
     const now = command.now()
     if (input.type === 'signal') return [{ told: now }, { exit: 130 }]

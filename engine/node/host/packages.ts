@@ -5,8 +5,9 @@
  * Upstream: pkgs.k8s.io, dpkg 1.21
  * Left out: cri-tools, kubernetes-cni and all packages of Debian.
  */
+
+import { ALL_SERIES, LATEST, releasesIn, seriesOf } from '../../images/registry/releases.ts'
 import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
-import { ALL_SERIES, LATEST, releasesIn, seriesOf } from '../releases.ts'
 
 export const STATUS = '/var/lib/dpkg/status'
 export const SOURCES = '/etc/apt/sources.list.d/kubernetes.list'

@@ -6,11 +6,11 @@
  * Left out: other units than kubelet.service and containerd.service, how much a service has used, masking.
  */
 
-import type { ProgramHost } from '../../images/program.ts'
 import type { Command, CommandOutput } from '../../shell/command.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { MachineFact } from '../fact.ts'
+import type { NodeHost } from '../programs/node-host.ts'
 import { after } from '../turn.ts'
 import { CONTAINERD_UNIT, fileOn, KUBELET_DROP_IN, KUBELET_UNIT } from './files.ts'
 import { journalOf, lastPid, lineText, TITLES } from './journal.ts'
@@ -65,7 +65,7 @@ function activity(service: Service, now: Millis): string {
   return wanted ? `active (running) ${when}` : `inactive (dead) ${when}`
 }
 
-function statusText(host: ProgramHost, name: ServiceName, { lines: most }: Wanted): string {
+function statusText(host: NodeHost, name: ServiceName, { lines: most }: Wanted): string {
   const { turn } = host.kernel()
   const { machine, at } = turn
   const service = servicesOf(machine)[name]
@@ -95,7 +95,7 @@ const stateOf = (service: Service): string => (service.problem ? 'activating' : 
 
 const NOT_ACTIVE = 3
 
-const asked: Readonly<Record<string, (host: ProgramHost, name: ServiceName, wanted: Wanted) => Answer>> = {
+const asked: Readonly<Record<string, (host: NodeHost, name: ServiceName, wanted: Wanted) => Answer>> = {
   status: (host, name, wanted) => {
     const service = servicesOf(host.kernel().turn.machine)[name]
     return { stdout: statusText(host, name, wanted), exit: isUp(service) ? 0 : NOT_ACTIVE }
@@ -122,13 +122,13 @@ const WISHES: readonly string[] = ['start', 'stop', 'restart', 'enable', 'disabl
 /** Until systemd has done it. */
 const DONE_AFTER: Millis = 300
 
-function wish(host: ProgramHost, service: ServiceName, verb: Verb): void {
+function wish(host: NodeHost, service: ServiceName, verb: Verb): void {
   after(host.kernel().turn, 0, { type: 'service/asked', service, verb })
 }
 
 const LINK = '/etc/systemd/system/multi-user.target.wants'
 
-function linkText(host: ProgramHost, verb: string, name: ServiceName): string {
+function linkText(host: NodeHost, verb: string, name: ServiceName): string {
   const { enabled } = servicesOf(host.kernel().turn.machine)[name]
   if (verb === 'enable' && !enabled) return `Created symlink ${LINK}/${name}.service → ${FILES[name][0]}.\n`
   return verb === 'disable' && enabled ? `Removed "${LINK}/${name}.service".\n` : ''
@@ -146,7 +146,7 @@ function unknownUnit(verb: string, unit: string): Answer {
 
 const isService = (name: string): name is ServiceName => Object.hasOwn(FILES, name)
 
-function answer(host: ProgramHost, argv: readonly string[]): CommandOutput {
+function answer(host: NodeHost, argv: readonly string[]): CommandOutput {
   const wanted = wantedIn(argv)
   const { verb, units } = wanted
   if (verb === 'daemon-reload') return { exit: 0 }
@@ -156,7 +156,7 @@ function answer(host: ProgramHost, argv: readonly string[]): CommandOutput {
   return units.map((unit) => answerFor(host, wanted, unit.replace(/\.service$/, ''))).reduce(together)
 }
 
-function answerFor(host: ProgramHost, wanted: Wanted, name: string): CommandOutput {
+function answerFor(host: NodeHost, wanted: Wanted, name: string): CommandOutput {
   const { verb } = wanted
   if (!isService(name)) return unknownUnit(verb, `${name}.service`)
   if (asked[verb]) return asked[verb](host, name, wanted)
@@ -175,7 +175,7 @@ const together = (one: CommandOutput, other: CommandOutput): CommandOutput => ({
   ...(one.exit && { exit: one.exit }),
 })
 
-export const systemctl = (host: ProgramHost): Command<null> => ({
+export const systemctl = (host: NodeHost): Command<null> => ({
   run: (_state, input, { argv }) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     return [null, input.type === 'woke' ? { exit: 0 } : answer(host, argv)]

@@ -4,8 +4,8 @@
  * Upstream: cmd/kubeadm/app/phases/addons
  */
 import type { Draft } from '../../api/object.ts'
+import { besideOf } from '../../images/registry/releases.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { besideOf } from '../releases.ts'
 import { container, deployment, LABELS, SURROUNDINGS } from './coredns.ts'
 import { account, bound, configMap, JOINING, readable } from './objects.ts'
 import { proxyConfiguration } from './proxy-configuration.ts'

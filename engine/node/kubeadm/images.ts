@@ -6,12 +6,12 @@
 
 import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchImage, pullTime } from '../../images/registry/registry.ts'
+import { besideOf } from '../../images/registry/releases.ts'
 import { seconds } from '../../std/time.ts'
 import { RUNTIME_ENDPOINT } from '../host/kubelet-configuration.ts'
 import { noRuntimeAt } from '../host/kubelet-problem.ts'
 import { isUp, servicesOf } from '../host/service.ts'
 import { nodeChanged } from '../node.ts'
-import { besideOf } from '../releases.ts'
 import { imageOnDisk, withImage } from '../runtime/image-store.ts'
 import type { Turn } from '../turn.ts'
 import { type Desk, type Told, turnOf } from './workflow.ts'

@@ -5,10 +5,10 @@
  * Left out: configuration files, single phases but for `init phase upload-certs`, dry runs, patches; each says so.
  */
 
-import type { ProgramHost } from '../../images/program.ts'
+import { minorOf } from '../../images/registry/releases.ts'
 import { type Flag, type Flags, parseFlags } from '../../kubectl/flags.ts'
 import { atOnce, type Command } from '../../shell/command.ts'
-import { minorOf } from '../releases.ts'
+import type { NodeHost } from '../programs/node-host.ts'
 import { CHECK_STEPS, RENEW_STEPS } from './certs.ts'
 import { IMAGE_COUNT, imagesFor, pullImage } from './images.ts'
 import { INIT_STEPS } from './init.ts'
@@ -146,7 +146,7 @@ function findSubcommand(words: readonly string[]): readonly [name: string, rest:
   return length === undefined ? undefined : [nameOf(length), words.slice(length)]
 }
 
-function commandFor(host: ProgramHost, words: readonly string[]): Command {
+function commandFor(host: NodeHost, words: readonly string[]): Command {
   const found = findSubcommand(words)
   if (!found && UNMODELLED.test(words[0] ?? '')) return refusing(`kubefold does not model kubeadm ${words.join(' ')}`)
   if (!found) return refusing(`unknown command "${words[0] ?? ''}" for "kubeadm"`)
@@ -160,6 +160,6 @@ function commandFor(host: ProgramHost, words: readonly string[]): Command {
   return workflow(host, steps, { flags: line.values, words: line.args }) as Command
 }
 
-export const kubeadm = (host: ProgramHost): Command => ({
+export const kubeadm = (host: NodeHost): Command => ({
   run: (state, input, command) => commandFor(host, command.argv.slice(1)).run(state, input, command),
 })

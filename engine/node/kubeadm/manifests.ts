@@ -3,9 +3,10 @@
  *
  * Upstream: cmd/kubeadm/app/phases/{controlplane,etcd}, cmd/kubeadm/app/util/staticpod
  */
+
+import { besideOf, LATEST } from '../../images/registry/releases.ts'
 import type { Tree } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { besideOf, LATEST } from '../releases.ts'
 
 const PKI = '/etc/kubernetes/pki'
 

@@ -4,10 +4,10 @@
  * Upstream: cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken}
  */
 import type { Draft } from '../../api/object.ts'
+import { LATEST } from '../../images/registry/releases.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { kubeletConfiguration } from '../host/kubelet-configuration.ts'
-import { LATEST } from '../releases.ts'
 import type { Endpoint } from './certificates.ts'
 
 export interface Made {

@@ -6,10 +6,10 @@
  * Left out: what a kernel has been built with, proxies, firewalls, the names of machines.
  */
 
+import { minorOf } from '../../images/registry/releases.ts'
 import { installedVersion } from '../host/packages.ts'
 import { servicesOf } from '../host/service.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
-import { minorOf } from '../releases.ts'
 import type { Turn } from '../turn.ts'
 import { runtimeProblem } from './images.ts'
 import { type Desk, ownVersion, type Step, type Told, textAt, turnOf } from './workflow.ts'

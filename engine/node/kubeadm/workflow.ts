@@ -4,20 +4,21 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/phases/workflow
  */
+
 import type { Draft } from '../../api/object.ts'
-import type { ProgramHost } from '../../images/program.ts'
 import type { FlagValues } from '../../kubectl/flags.ts'
 import { type Command, type CommandOutput, isFileFailure, type ShellFiles } from '../../shell/command.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Answer, type Ask, askApi, type Connection, connectionIn } from '../host/api-client.ts'
 import { installedVersion } from '../host/packages.ts'
+import type { NodeHost } from '../programs/node-host.ts'
 import type { Turn } from '../turn.ts'
 
 /** What earlier steps found out. */
 export type Notes = Readonly<Record<string, string>>
 
 export interface Desk {
-  readonly host: ProgramHost
+  readonly host: NodeHost
   readonly files: ShellFiles
   readonly now: Millis
   readonly flags: FlagValues
@@ -160,7 +161,7 @@ function goOn(
 
 /** `steps`: what a line asks for. */
 export const workflow = (
-  host: ProgramHost,
+  host: NodeHost,
   steps: readonly Step[],
   line: Pick<Desk, 'flags' | 'words'>,
 ): Command<State> => ({

@@ -4,7 +4,7 @@
  * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,security_context}.go
  */
 import type { Container } from '../../api/types.generated.ts'
-import { standInOf } from '../../images/catalogue.ts'
+import { standInOf } from '../programs/catalogue.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
 import { readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'

@@ -8,16 +8,8 @@
 
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Container, ContainerStatus } from '../../api/types.generated.ts'
-import { programNamed, standInOf } from '../../images/catalogue.ts'
 import type { FileTree } from '../../images/file-tree.ts'
-import {
-  type Program,
-  type ProgramHost,
-  type ProgramInput,
-  type ProgramOutput,
-  SIGNAL_NUMBERS,
-  type SignalName,
-} from '../../images/program.ts'
+import { type ProgramInput, type ProgramOutput, SIGNAL_NUMBERS, type SignalName } from '../../images/program.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { isAsked } from '../../images/web-server.ts'
 import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/own-names.ts'
@@ -25,6 +17,8 @@ import { hexId } from '../../std/hex-id.ts'
 import { isMissingPart } from '../../std/part.ts'
 import { forgetful } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
+import { programNamed, standInOf } from '../programs/catalogue.ts'
+import type { NodeHost, NodeProgram } from '../programs/node-host.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
 import { type Inheritance, isStandIn, type Process, printed, withTime } from '../runtime/process.ts'
 import {
@@ -200,7 +194,7 @@ export function giveAsking(turn: Turn, record: PodRecord, id: string, input: Pro
   let current = record
   let firstSaid = ''
   const context = contextOf(turn, record, container, running)
-  const host: ProgramHost = {
+  const host: NodeHost = {
     argv: instance.argv,
     environment: instance.environment,
     workingDirectory: instance.workingDirectory,
@@ -230,6 +224,10 @@ export function giveAsking(turn: Turn, record: PodRecord, id: string, input: Pro
       turn.at.outside?.().resolve({ machine: turn.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
     executable: (path) => imageProgram(context.content, path),
     isListening: (port) => isBound(record, port),
+    container,
+    pod: record.pod,
+    nodeView: () => turn.at.view,
+    watchedView: () => turn.at.outside!().look(),
     kernel: () => ({ turn, pod: current, container, running }),
   }
   const [state, output] = step(instance, input, host)
@@ -239,7 +237,7 @@ export function giveAsking(turn: Turn, record: PodRecord, id: string, input: Pro
 }
 
 /** A request that a program cannot make sense of is its sender's fault: it is told so, and the program goes on. */
-function step({ program, state }: Process, input: ProgramInput, host: ProgramHost): readonly [unknown, ProgramOutput] {
+function step({ program, state }: Process, input: ProgramInput, host: NodeHost): readonly [unknown, ProgramOutput] {
   try {
     return programNamed(program).run(state, input, host)
   } catch (fault) {
@@ -317,7 +315,7 @@ function overLimit(record: PodRecord, instance: Process, memory: number): boolea
 }
 
 /** An executable that the image brings, for a shell that runs it. */
-const imageProgram = ({ executables }: ImageContent, path: string): Program | undefined => {
+const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram | undefined => {
   const own = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
   return own && programNamed(own.program)
 }

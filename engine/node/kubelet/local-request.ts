@@ -2,7 +2,8 @@
  * Requests to servers in pods: a probe that asks its container, a process that asks its neighbour in the pod, a packet that
  * has found its way here. The server is a program; what the request changes in it stays changed.
  */
-import type { FetchFailure, HttpRequest, HttpResponse } from '../../images/program.ts'
+import type { FetchFailure } from '../../images/program.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { isStandIn, type Process } from '../runtime/process.ts'
 import { containerById, readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'

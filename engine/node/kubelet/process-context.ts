@@ -3,10 +3,10 @@
  * somebody asks, because a web server that answers a probe asks for none of them.
  */
 import type { Container } from '../../api/types.generated.ts'
-import { programNamed } from '../../images/catalogue.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import { type ImageContent, startedWith } from '../../images/registry/image-content.ts'
 import { remembered } from '../../std/remembered.ts'
+import { programNamed } from '../programs/catalogue.ts'
 import { imageOf } from '../runtime/image-store.ts'
 import { type Environment, type Inheritance, NO_OUTPUT, type Process } from '../runtime/process.ts'
 import { type ContainerRecord, processById, readySandbox } from '../runtime/runtime.ts'

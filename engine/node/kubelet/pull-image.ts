@@ -6,7 +6,6 @@
  * Left out: checking whether a pod may use an image that another pod's credentials fetched, parallel pulls.
  */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { standInOf } from '../../images/catalogue.ts'
 import { type ImageReference, isBadReference, parseImage } from '../../images/registry/image-reference.ts'
 import { type Fetched, fetchConfigured, fetchImage, pullTime } from '../../images/registry/registry.ts'
 import { formatDuration } from '../../std/duration.ts'
@@ -14,6 +13,7 @@ import { rememberedByText } from '../../std/remembered.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { nodeChanged } from '../node.ts'
+import { standInOf } from '../programs/catalogue.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../runtime/image-store.ts'
 import type { Pull } from '../slice.ts'
 import { after, around, keepRecord, record as recordEvent, recordOf, type Turn } from '../turn.ts'

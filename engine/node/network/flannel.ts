@@ -7,9 +7,9 @@
  * Left out: the backends udp and WireGuard; IPv6; lease renewal (a Node's lease lasts as long as the Node).
  */
 import type { KubeObject } from '../../api/object.ts'
+import { macOf } from '../../std/hardware.ts'
 import { networkOf, nth, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../../std/sorted.ts'
-import { macOf } from './hardware.ts'
 import type { MachineNetwork } from './machine-network.ts'
 import { comment, type Range, type Rule, type Tables } from './rule.ts'
 

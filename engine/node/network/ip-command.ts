@@ -7,10 +7,10 @@
  * the bridge are shown as if used just now).
  */
 
+import { linkLocal, macOf } from '../../std/hardware.ts'
 import { formatIpv4, lastOf, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { type FlannelLease, gatewayOf, VNI, VXLAN_PORT, vtepAddress } from './flannel.ts'
-import { linkLocal, macOf } from './hardware.ts'
 import { type MachineNetwork, type PodLink, podLink, vethOf } from './machine-network.ts'
 import { routeTexts } from './route.ts'
 

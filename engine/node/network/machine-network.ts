@@ -6,9 +6,10 @@
  * Upstream: the kernel's network configuration, as the CNI plugins bridge and host-local and flanneld leave it.
  * Left out: several networks or interfaces per machine, IPv6, traffic shaping.
  */
+
+import { vethName } from '../../std/hardware.ts'
 import { emptySorted, getSorted, type Sorted, visitSorted } from '../../std/sorted.ts'
 import type { FlannelLease } from './flannel.ts'
-import { vethName } from './hardware.ts'
 import type { HostPort } from './host-ports.ts'
 
 /** One end in the pod as eth0, the other in the machine's bridge. */

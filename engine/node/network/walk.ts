@@ -6,6 +6,7 @@
  * Left out: fragments and MTU, path filtering (rp_filter is off), multicast.
  */
 import { draw } from '../../std/draw.ts'
+import { macOf } from '../../std/hardware.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { begin, findConversation, rewriteSource } from './conntrack.ts'
 import { type FlannelLease, gatewayOf, VNI, VXLAN_OVERHEAD, VXLAN_PORT } from './flannel.ts'
@@ -28,7 +29,6 @@ import {
   seeInPod,
   type Walk,
 } from './flight.ts'
-import { macOf } from './hardware.ts'
 import { type MachineNetwork, type PodLink, podAt, vethOf, WIRE } from './machine-network.ts'
 import { bridgeAsks, podAsks } from './neighbours.ts'
 import type { Frame, Packet } from './packet.ts'

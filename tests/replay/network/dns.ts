@@ -1,5 +1,5 @@
 /** dns-answers and dns-search: CoreDNS's answers, and what a resolver in a pod asks it. */
-import type { DnsView } from '../../../engine/node/dns/dns-view.ts'
+
 import {
   type Answer,
   absolute,
@@ -8,7 +8,7 @@ import {
   type RecordType,
   type ResourceRecord,
   recordText,
-} from '../../../engine/node/dns/message.ts'
+} from '../../../engine/images/dns/message.ts'
 import {
   type Asked,
   lookUp,
@@ -16,7 +16,8 @@ import {
   nslookupExitCode,
   nslookupText,
   parseResolvConf,
-} from '../../../engine/node/dns/resolver.ts'
+} from '../../../engine/images/dns/resolver.ts'
+import type { DnsView } from '../../../engine/node/dns/dns-view.ts'
 import { type DnsServer, resolve } from '../../../engine/node/dns/server.ts'
 import type { EndpointSlice, Service } from '../../../engine/node/proxy/objects.ts'
 import type { ReplayedItem } from '../replay.ts'

@@ -1,5 +1,5 @@
 /** snapshot: what the commands on the nodes and in the pods show, of all that the cluster put there. */
-import { parseResolvConf } from '../../../engine/node/dns/resolver.ts'
+import { parseResolvConf } from '../../../engine/images/dns/resolver.ts'
 import { FLANNEL_CONDITION, flannelAnnotations, subnetEnv } from '../../../engine/node/network/flannel.ts'
 import { addPod, removePod } from '../../../engine/node/network/host-local.ts'
 import {

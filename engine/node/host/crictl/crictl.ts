@@ -6,9 +6,9 @@
  * Left out: lists in other forms than tables; following logs; making sandboxes and containers, inspecting sandboxes and images, removing them.
  */
 
-import type { ProgramHost } from '../../../images/program.ts'
 import type { Command, CommandHost } from '../../../shell/command.ts'
 import { END_OF_INPUT } from '../../../std/control-keys.ts'
+import type { NodeHost } from '../../programs/node-host.ts'
 import { onSessionOpened, onSessionTyped } from '../../session.ts'
 import { keepRecord, recordOf } from '../../turn.ts'
 import { noRuntimeAt, SOCKET, SOCKETS } from '../kubelet-problem.ts'
@@ -59,7 +59,7 @@ function exec(question: Question): Talked {
 
 const refuse = (why: string): Talked => [null, { stderr: `crictl: ${why}\n`, exit: 1 }]
 
-function carryOut(host: ProgramHost, [name = '', ...words]: readonly string[]): Talked {
+function carryOut(host: NodeHost, [name = '', ...words]: readonly string[]): Talked {
   const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined
   if (!verb && name !== 'exec')
     return refuse(`kubefold does not model "${name}", only ${Object.keys(VERBS).join(', ')}, exec`)
@@ -69,7 +69,7 @@ function carryOut(host: ProgramHost, [name = '', ...words]: readonly string[]): 
   return verb ? [null, verb.answer(question)] : exec(question)
 }
 
-function begin(host: ProgramHost, argv: readonly string[]): Talked {
+function begin(host: NodeHost, argv: readonly string[]): Talked {
   const line = readLine(argv.slice(1), OWN_FLAGS)
   if (typeof line === 'string') return refuse(line)
   if (line.flags.has('version')) return [null, say('crictl version v1.36.0\n')]
@@ -78,7 +78,7 @@ function begin(host: ProgramHost, argv: readonly string[]): Talked {
   return answers ? carryOut(host, line.operands) : [null, fail({ host }, noRuntimeAt(endpoint))]
 }
 
-export const crictl = (host: ProgramHost): Command<Talk | null> => ({
+export const crictl = (host: NodeHost): Command<Talk | null> => ({
   run: (talk, input, { argv }: CommandHost): Talked => {
     if (talk) return goOn(host.kernel().turn, talk, input)
     return input.type === 'signal' ? [null, { exit: 130 }] : begin(host, argv)

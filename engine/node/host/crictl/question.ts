@@ -1,18 +1,18 @@
 /** What the commands of crictl have in common: how they are asked, and how they answer. */
 
-import type { ProgramHost } from '../../../images/program.ts'
 import { digestOf } from '../../../images/registry/image-content.ts'
 import type { CommandOutput } from '../../../shell/command.ts'
 import { joinLines } from '../../../shell/commands/arguments.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { alignRows } from '../../../std/table.ts'
 import { timestamp } from '../../../std/time.ts'
+import type { NodeHost } from '../../programs/node-host.ts'
 import type { Turn } from '../../turn.ts'
 import type { Flags, Line } from './line.ts'
 
 export interface Question extends Line {
   readonly turn: Turn
-  readonly host: ProgramHost
+  readonly host: NodeHost
 }
 
 export type Answer = CommandOutput

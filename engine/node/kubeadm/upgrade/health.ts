@@ -5,8 +5,8 @@
  */
 import type { Draft } from '../../../api/object.ts'
 import type { Job, Node } from '../../../api/types.generated.ts'
+import { besideOf } from '../../../images/registry/releases.ts'
 import { EPOCH, seconds } from '../../../std/time.ts'
-import { besideOf } from '../../releases.ts'
 import { type Check, judged } from '../preflight.ts'
 import { askAsAdmin, type Desk, ownVersion, type Step, type Told } from '../workflow.ts'
 import { listed } from './running.ts'

@@ -3,10 +3,11 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/upgrade/plan.go, cmd/kubeadm/app/phases/upgrade/compute.go
  */
+
+import { besideOf, compareVersions, LATEST, minorOf, releasesIn, seriesOf } from '../../../images/registry/releases.ts'
 import { klogLine } from '../../../std/klog.ts'
 import { alignRows } from '../../../std/table.ts'
 import { EPOCH } from '../../../std/time.ts'
-import { besideOf, compareVersions, LATEST, minorOf, releasesIn, seriesOf } from '../../releases.ts'
 import { needsAdmin, reading } from '../configuration.ts'
 import { type Desk, ownVersion, type Step, saying } from '../workflow.ts'
 import { healthy } from './health.ts'

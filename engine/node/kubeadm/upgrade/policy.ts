@@ -4,7 +4,7 @@
  * Upstream: cmd/kubeadm/app/phases/upgrade/policy.go
  * Left out: versions before their release.
  */
-import { compareVersions, minorOf } from '../../releases.ts'
+import { compareVersions, minorOf } from '../../../images/registry/releases.ts'
 import type { Running } from './running.ts'
 
 interface Versions {

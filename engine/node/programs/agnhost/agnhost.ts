@@ -1,0 +1,65 @@
+/**
+ * agnhost, the image of Kubernetes' own tests: one program with many commands, each a small program of its own.
+ *
+ * Upstream: test/images/agnhost
+ * Left out: its other commands, which say so.
+ */
+import type { NodeProgram } from '../node-host.ts'
+import { conversionWebhook } from './conversion-webhook.ts'
+import { issuerDiscovery } from './issuer-discovery.ts'
+import { mountTest } from './mount-test.ts'
+import { netExec } from './net-exec.ts'
+import { connect, dnsServerList, dnsSuffix, entrypointTester, etcHosts, logsGenerator } from './printing.ts'
+import {
+  fakeGitServer,
+  grpcHealthChecking,
+  guestbook,
+  netTest,
+  porter,
+  serveHostname,
+  sickSoon,
+  testWebserver,
+} from './serving.ts'
+import { admissionWebhook } from './webhook.ts'
+
+/** Says that it does nothing, and does nothing. */
+const pause: NodeProgram = {
+  run: (_state, input) => [
+    null,
+    input.type === 'start' ? { stdout: 'Paused\n' } : input.type === 'signal' ? { exit: 0 } : {},
+  ],
+}
+
+const COMMANDS = {
+  connect,
+  'crd-conversion-webhook': conversionWebhook,
+  'dns-server-list': dnsServerList,
+  'dns-suffix': dnsSuffix,
+  'entrypoint-tester': entrypointTester,
+  'etc-hosts': etcHosts,
+  'fake-gitserver': fakeGitServer,
+  'grpc-health-checking': grpcHealthChecking,
+  guestbook,
+  liveness: sickSoon,
+  'logs-generator': logsGenerator,
+  mounttest: mountTest,
+  netexec: netExec,
+  nettest: netTest,
+  pause,
+  porter,
+  'serve-hostname': serveHostname,
+  'test-service-account-issuer-discovery': issuerDiscovery,
+  'test-webserver': testWebserver,
+  webhook: admissionWebhook,
+} as unknown as Readonly<Record<string, NodeProgram>>
+
+const unknown = (name: string): NodeProgram => ({
+  run: () => [null, { stderr: `Error: kubefold's agnhost does not know the command "${name}"\n`, exit: 1 }],
+})
+
+export const agnhost: NodeProgram = {
+  run: (state, input, host) => {
+    const name = host.argv[1] ?? 'pause'
+    return (Object.hasOwn(COMMANDS, name) ? COMMANDS[name]! : unknown(name)).run(state, input, host)
+  },
+}

@@ -1,0 +1,95 @@
+/**
+ * Programs that come with a server or a language, of which people ask one thing above all: is the server up? That they tell. What else they can do
+ * is said to be missing.
+ *
+ * Left out: languages, but for a little Python.
+ */
+
+import { baseName } from '../../images/file-tree.ts'
+import type { ProgramOutput } from '../../images/program.ts'
+import { isUnderstood, python } from '../../images/python/python.ts'
+import { mysql } from '../../images/sql/mysql.ts'
+import { psql } from '../../images/sql/psql.ts'
+import { page, serving } from '../../images/web-server.ts'
+import type { NodeHost, NodeProgram } from './node-host.ts'
+import { anyProgram } from './stand-in.ts'
+
+const missing = ({ argv }: NodeHost): ProgramOutput => ({
+  stderr: `${baseName(argv[0] ?? '')}: kubefold does not run what this program is given\n`,
+  exit: 1,
+})
+
+/** A language that is given nothing has nothing to do; what a container is there for is taken for a server. */
+const interpreter: NodeProgram<null> = {
+  ignoresEnvironment: true,
+  run: (state, input, host) => {
+    if (input.type !== 'start') return anyProgram.run(state, input, host)
+    if (host.argv.length === 1 && !host.hasInput) return [null, { exit: 0 }]
+    return host.isFirst || host.isOfFirst ? anyProgram.run(state, input, host) : [null, missing(host)]
+  },
+}
+
+const once = (run: (host: NodeHost) => ProgramOutput): NodeProgram<null> => ({
+  ignoresEnvironment: true,
+  run: (_state, input, host) => [null, input.type === 'start' ? run(host) : {}],
+})
+
+/** What is said to whoever only wants to know whether the server takes calls, and how it ends when it does not. */
+const asking = (port: number, isAsked: RegExp, up: string, down: string, exit: number): NodeProgram<null> =>
+  once((host) => {
+    if (!isAsked.test(host.argv.join(' '))) return missing(host)
+    return host.isListening(port) ? { stdout: up, exit: 0 } : { stderr: down, exit }
+  })
+
+const PING_DOWN =
+  "mysqladmin: connect to server at 'localhost' failed\nerror: 'Can't connect to MySQL server on 'localhost:3306' (111)'\n"
+
+const MONGO_DOWN = 'MongoNetworkError: connect ECONNREFUSED 127.0.0.1:27017\n'
+
+/** `python3 -m http.server 8080` shows the files below its directory. */
+const fileServer = serving({
+  ports: ({ argv }) => [Number(argv.find((word) => /^\d+$/.test(word)) ?? 8000)],
+  banner: ({ argv }) => {
+    const port = argv.find((word) => /^\d+$/.test(word)) ?? '8000'
+    return `Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`
+  },
+  answer: ({ path }, { files, workingDirectory }) => {
+    const place = `${workingDirectory.replace(/\/$/, '')}${path.split('?')[0]}`
+    const text = files().read(place.endsWith('/') ? `${place}index.html` : place)
+    if (typeof text === 'string') return page(text)
+    const names = files().list(place)
+    if (!Array.isArray(names)) return page('<h1>Error response</h1>\n<p>Error code: 404</p>\n', 404)
+    return page(`<h1>Directory listing for ${path}</h1>\n${names.map((name) => `<li>${name}</li>\n`).join('')}`)
+  },
+})
+
+/** A program that a container is there for, and that is not understood, is taken for a server: most are. */
+const pythonOrServer: NodeProgram = {
+  run: (state, input, host) => {
+    if (host.argv.includes('http.server')) return (fileServer as NodeProgram).run(state, input, host)
+    const isServer = (host.isFirst || host.isOfFirst) && !isUnderstood(host)
+    return ((isServer ? anyProgram : python) as NodeProgram).run(state, input, host)
+  },
+}
+
+const HELLO = `
+Hello from Docker!
+This message shows that your installation appears to be working correctly.
+`
+
+export const CLIENTS = {
+  'hello-world': once(() => ({ stdout: HELLO, exit: 0 })),
+  interpreter,
+  python: pythonOrServer,
+  'mysql-client': mysql,
+  mysqladmin: asking(3306, / ping\b/, 'mysqld is alive\n', PING_DOWN, 1),
+  mongosh: asking(27_017, /\b(?:ping|hello|isMaster)\b/, '{ ok: 1 }\n', MONGO_DOWN, 1),
+  psql,
+  'pg-isready': asking(
+    5432,
+    /./,
+    '/var/run/postgresql:5432 - accepting connections\n',
+    '/var/run/postgresql:5432 - no response\n',
+    2,
+  ),
+} as const

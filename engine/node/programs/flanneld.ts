@@ -1,0 +1,34 @@
+/**
+ * flanneld, where it runs in a Pod of its own: it waits for the range of addresses that the cluster gives to its node, and joins the machine
+ * to the network of all.
+ *
+ * Upstream: flannel-io/flannel, main.go and pkg/subnet/kube
+ * Left out: the network's own configuration, which is always 10.244.0.0/16 with VXLAN; what it logs when all is well.
+ */
+
+import type { Node } from '../../api/types.generated.ts'
+import { type ProgramOutput, unhandled } from '../../images/program.ts'
+import { klogLine } from '../../std/klog.ts'
+import { EPOCH } from '../../std/time.ts'
+import { startFlannel } from '../node.ts'
+import type { NodeHost, NodeProgram } from './node-host.ts'
+
+function join(host: NodeHost): ProgramOutput {
+  const { turn } = host.kernel()
+  const { name, network } = turn.machine
+  const range = turn.at.view.get<Node>('nodes', name)?.spec?.podCIDR
+  if (range === undefined) {
+    const why = `Error registering network: failed to acquire lease: node "${name}" pod cidr not assigned`
+    return { stderr: klogLine('E', EPOCH + host.now(), 'main.go:359', why), exit: 1 }
+  }
+  if (!network.overlay) startFlannel(turn, range)
+  return {}
+}
+
+export const flanneld: NodeProgram<null> = {
+  ignoresEnvironment: true,
+  run: (_state, input, host) => {
+    if (input.type === 'signal') return [null, input.signal === 'SIGTERM' ? { exit: 0 } : unhandled(input.signal, host)]
+    return [null, input.type === 'start' ? join(host) : {}]
+  },
+}

@@ -1,0 +1,52 @@
+/**
+ * nginx: serves what lies in /usr/share/nginx/html: the image brings a welcome page. Where something is mounted below /etc/nginx, it goes by that.
+ *
+ * Left out: configuration that is written inside a container.
+ */
+
+import { isAsked, page, serving } from '../../images/web-server.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
+import { pathOf } from '../../std/http.ts'
+import { part } from '../../std/part.ts'
+import type { NodeHost, NodeProgram } from './node-host.ts'
+
+const seldom = part<typeof import('./seldom.ts')>('programs')
+
+const ROOT = '/usr/share/nginx/html'
+
+function answer(request: HttpRequest, host: NodeHost, name: string): HttpResponse {
+  const found = pageFor(request, host)
+  return { ...found, headers: [['Server', name], ...(found.headers ?? [])] }
+}
+
+function pageFor(request: HttpRequest, host: NodeHost): HttpResponse {
+  const path = pathOf(request)
+  const file = path.endsWith('/') ? `${path}index.html` : path
+  const text = host.files().read(`${ROOT}${file}`)
+  return typeof text === 'string' ? page(text) : seldom().nginxError(404)
+}
+
+const bannerOf = (name: string): string =>
+  `/docker-entrypoint.sh: Configuration complete; ready for start up\n${name}: start worker processes\n`
+
+const CONFIGURATION = '/etc/nginx'
+
+export function nginx(version: string): NodeProgram<string> {
+  const name = `nginx/${version}`
+  const plain = serving<NodeHost>({
+    ports: [80],
+    banner: bannerOf(name),
+    answer: (request, host) => answer(request, host, name),
+    log: (...access) => seldom().accessLine(...access),
+    instead: (host) => seldom().nginxInstead(host, name),
+  })
+  const isConfigured = (host: NodeHost) => host.files().mounts.some(({ at }) => at.startsWith(CONFIGURATION))
+  return {
+    ...plain,
+    readsBelow: CONFIGURATION,
+    run: (state, input, host) =>
+      isConfigured(host) && !isAsked(host.argv)
+        ? seldom().configuredNginx(name)(state, input, host)
+        : plain.run(state, input, host),
+  }
+}

@@ -1,0 +1,24 @@
+/** The program interface, extended with access to the node's kernel and kubelet state. */
+
+import type { Container } from '../../api/types.generated.ts'
+import type { Program, ProgramHost } from '../../images/program.ts'
+import type { PodRecord } from '../kubelet/pod-record.ts'
+import type { ContainerRecord } from '../runtime/runtime.ts'
+import type { Turn } from '../turn.ts'
+
+/** What the kernel knows of this container, its Pod and the machine: for `ip`, `ps`, `df`, `ping` and their like. */
+export interface Kernel {
+  readonly turn: Turn
+  readonly pod: PodRecord
+  readonly container: Container
+  readonly running: ContainerRecord
+}
+
+export interface NodeHost extends ProgramHost {
+  /** A program of the image itself, by path or by name. */
+  readonly executable: (path: string) => NodeProgram | undefined
+  readonly kernel: () => Kernel
+}
+
+/** A program that may use a `NodeHost`. Every `Program` is one. */
+export type NodeProgram<State = unknown> = Program<State, NodeHost>

@@ -1,0 +1,38 @@
+/**
+ * `/proc/7/root`: the files that process 7 sees. So whoever debugs a container from beside it looks into it.
+ *
+ * Left out: changing them from there.
+ */
+
+import type { FileTree } from '../../images/file-tree.ts'
+import { tools } from './container-commands.ts'
+import { withUsualFiles } from './nginx/usual-files.ts'
+import type { NodeHost } from './node-host.ts'
+
+const ROOT = /^\/proc\/(\d+)\/root(\/.*)?$/
+
+/** Which files a path means, and where among them. */
+function behind(host: NodeHost, own: FileTree, path: string): readonly [FileTree, string] {
+  const [, pid, inside = ''] = path.startsWith('/proc/') ? (ROOT.exec(path) ?? []) : []
+  const tree = pid === undefined ? undefined : tools().filesOfProcess(host, Number(pid))
+  return tree ? [tree, inside] : [own, path]
+}
+
+function withRoots(host: NodeHost, own: FileTree): FileTree {
+  const through =
+    <Found>(look: (tree: FileTree, path: string) => Found) =>
+    (path: string): Found =>
+      look(...behind(host, own, path))
+  return {
+    ...own,
+    stat: through((tree, path) => tree.stat(path)),
+    lstat: through((tree, path) => tree.lstat(path)),
+    read: through((tree, path) => tree.read(path)),
+    list: through((tree, path) => tree.list(path)),
+  }
+}
+
+export function withProcessRoots(plain: NodeHost): NodeHost {
+  const host = withUsualFiles(plain)
+  return { ...host, files: () => withRoots(host, host.files()) }
+}

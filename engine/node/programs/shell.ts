@@ -1,0 +1,413 @@
+/**
+ * The shell in a container, and every small program of busybox that is run on its own: the learner's shell with the
+ * container's files, environment and neighbours around it.
+ *
+ * Left out: the prompts of distributions other than busybox's and Debian's; servers that go into the background by themselves; what is left
+ * of a script when the server that it waited for has ended.
+ */
+
+import { baseName } from '../../images/file-tree.ts'
+import {
+  environmentOf,
+  type ProgramInput,
+  type ProgramOutput,
+  type SignalName,
+  unhandled,
+} from '../../images/program.ts'
+import { BUSYBOX_PATH } from '../../images/registry/image-files.ts'
+import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
+import { readInvocation } from '../../shell/invocation.ts'
+import { parseScript } from '../../shell/parse.ts'
+import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
+import { type Frame, isIdle, MAIN, newShell, type Shell, typedAhead, withScript } from '../../shell/state.ts'
+import type { Script } from '../../shell/syntax.ts'
+import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
+import { type Millis, seconds } from '../../std/time.ts'
+import { PATH } from '../kubelet/executable.ts'
+import { commandNames, containerCommand, tools } from './container-commands.ts'
+import type { NodeHost, NodeProgram } from './node-host.ts'
+import { withProcessRoots } from './process-roots.ts'
+import { shellFiles } from './shell-files.ts'
+
+interface ShellState {
+  readonly shell: Shell
+  /** Lines are typed at it. */
+  readonly interactive: boolean
+  readonly unfinished: string
+  /** It computes without a pause. */
+  readonly isBusy?: true
+  readonly loop?: Loop
+  /** Of servers that a script has started, by the number of the task that runs each. */
+  readonly ports?: Readonly<Record<number, readonly number[]>>
+}
+
+/** Where a shell that is busy was some while ago: if it comes back there and has asked for nothing, it will for ever. */
+interface Loop {
+  readonly text: string
+  /** How many more turns this is remembered, and how many it was meant to be. */
+  readonly left: number
+  readonly turns: number
+  /** How long it has been busy, in turns. */
+  readonly count: number
+}
+
+const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh'])
+
+const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
+
+interface Line {
+  readonly name: string
+  /** Undefined: it reads what is typed. */
+  readonly script: string | undefined
+  readonly positional: readonly string[]
+}
+
+const unknownOption = (name: string, letter: string): string =>
+  baseName(name) === 'bash' ? `${name}: -${letter}: invalid option` : `${name}: illegal option -${letter}`
+
+function shellLine(name: string, args: readonly string[], host: NodeHost): Line {
+  const { prelude, from, rest, unknown } = readInvocation(args)
+  if (unknown) return { name, script: `echo ${quoted(unknownOption(name, unknown))} >&2; exit 2`, positional: [] }
+  if (from === 'word') return { name: rest[1] ?? name, script: `${prelude}${rest[0] ?? ''}`, positional: rest.slice(2) }
+  if (from === 'input') return { name, script: undefined, positional: rest }
+  const [file = '', ...positional] = rest
+  const text = host.files().read(file)
+  return {
+    name: file,
+    script: typeof text === 'string' ? prelude + text : `echo "${name}: can't open '${file}'" >&2; exit 2`,
+    positional,
+  }
+}
+
+const isApplet = (path: string): boolean => /^\/(usr\/)?s?bin\//.test(path)
+
+/** A program that is a text for the shell. */
+function scriptAt({ files }: NodeHost, path: string): string | undefined {
+  const text = files().read(path)
+  return typeof text === 'string' && text.startsWith('#!') ? text : undefined
+}
+
+/** What a command line asks of the shell. */
+function lineOf(host: NodeHost): Line {
+  const [first = 'sh', ...args] = host.argv
+  const name = baseName(first)
+  if (SHELLS.has(name)) return shellLine(first, args, host)
+  if (name === 'busybox' && args[0] && SHELLS.has(args[0])) return shellLine(args[0], args.slice(1), host)
+  const words = name === 'busybox' ? args : isApplet(first) ? [name, ...args] : host.argv
+  const path = first.includes('/') ? first : PATH.map((place) => `${place}/${first}`).find((one) => scriptAt(host, one))
+  const script = path && scriptAt(host, path)
+  if (script) return { name: path, script, positional: args }
+  return { name: 'sh', script: words.map(quoted).join(' '), positional: [] }
+}
+
+function begin(host: NodeHost): ShellState | ProgramOutput {
+  const { name, script, positional } = lineOf(host)
+  const environment = { ...Object.fromEntries(host.environment), SHLVL: '1' }
+  const shell = newShell({ name, environment, directory: host.workingDirectory, positional })
+  if (script === undefined) return host.hasInput ? { shell, interactive: true, unfinished: '' } : { exit: 0 }
+  const parsed = parseScript(script)
+  if ('script' in parsed) return { shell: withScript(shell, parsed.script), interactive: false, unfinished: '' }
+  const why = 'error' in parsed ? parsed.error : 'syntax error: unterminated quoted string'
+  return { stderr: `${name}: ${why}\n`, exit: 2 }
+}
+
+/** How a shell complains. What is missing is called otherwise when it was to be read than when it was to be made. */
+interface Wording {
+  readonly line: string
+  readonly cannot: string
+  readonly missing: Readonly<Record<'read' | 'write', string>>
+}
+
+const ASH: Wording = {
+  line: '',
+  cannot: "can't",
+  missing: { read: 'no such file', write: 'nonexistent directory' },
+}
+
+/** Debian's `sh`, which counts lines. */
+const DASH: Wording = {
+  line: '1: ',
+  cannot: 'cannot',
+  missing: { read: 'No such file', write: 'Directory nonexistent' },
+}
+
+/** Undefined for bash, whose words are the shell's own. */
+const wordingOf = ({ argv, files }: NodeHost): Wording | undefined =>
+  baseName(argv[0] ?? '') === 'bash' ? undefined : files().lstat(BUSYBOX_PATH) ? ASH : DASH
+
+function notFound(host: NodeHost, name: string): string | undefined {
+  const wording = wordingOf(host)
+  return wording && `${wording.line}${name}: not found`
+}
+
+function notOpened(host: NodeHost, path: string, failure: string, mode: 'read' | 'write'): string | undefined {
+  const wording = wordingOf(host)
+  if (!wording) return undefined
+  const why = failure === 'No such file or directory' ? wording.missing[mode] : failure
+  return `${wording.line}${wording.cannot} ${mode === 'read' ? 'open' : 'create'} ${path}: ${why}`
+}
+
+const hostOf = (host: NodeHost): ShellHost => ({
+  notFound: (name) => notFound(host, name),
+  notOpened: (path, failure, mode) => notOpened(host, path, failure, mode),
+  echoesEscapes: wordingOf(host) === DASH,
+  files: shellFiles(host),
+  now: host.now,
+  draw: host.draw,
+  command: (name) => containerCommand(name, host),
+  commandNames,
+  kill: (pid, signal) => tools().signalProcess(host, pid, signal as SignalName),
+  interactive: false,
+  columns: 80,
+  rows: 24,
+})
+
+function outputOf({ printed, wakeAt, done }: ShellOutput, ends: boolean): ProgramOutput {
+  return {
+    ...(printed.length > 0 && { printed }),
+    ...(wakeAt !== undefined && { wakeAt }),
+    ...(done !== undefined && ends && { exit: done & 255 }),
+  }
+}
+
+/** The same host, which tells when something is asked for that may change. */
+function watched(host: ShellHost, tell: () => void): ShellHost {
+  const telling =
+    <Args extends readonly unknown[], Result>(ask: (...args: Args) => Result) =>
+    (...args: Args): Result => {
+      tell()
+      return ask(...args)
+    }
+  const files = Object.fromEntries(Object.entries(host.files).map(([name, ask]) => [name, telling(ask as () => void)]))
+  return {
+    ...host,
+    files: files as unknown as ShellHost['files'],
+    now: telling(host.now),
+    draw: telling(host.draw),
+    command: telling(host.command),
+  }
+}
+
+const NO_LOOP: Loop = { text: '', left: 1, turns: 1, count: 0 }
+
+/** Brent's way to find a circle: what is remembered is renewed after ever more turns. */
+const nextLoop = ({ text, left, turns, count }: Loop, now: string): Loop =>
+  left > 1
+    ? { text, left: left - 1, turns, count: count + 1 }
+    : { text: now, left: 2 * turns, turns: 2 * turns, count: count + 1 }
+
+/** Who computes for long must not keep the whole cluster busy: it gets on ever more slowly. */
+const PATIENCE = 32
+
+const pauseOf = ({ count }: Loop): Millis => Math.min(TIME_FOR_STEPS * 2 ** Math.max(0, count - PATIENCE), seconds(1))
+
+/** `isAlone`: it asked for nothing that may change. */
+function after(
+  { isBusy: _, loop, ...state }: ShellState,
+  [shell, output]: readonly [Shell, ShellOutput],
+  isAlone: boolean,
+  host: NodeHost,
+): readonly [ShellState, ProgramOutput] {
+  const next = { ...state, shell }
+  const said = outputOf(output, !state.interactive)
+  if (!output.isBusy) return [next, said]
+  const text = isAlone && output.printed.length === 0 ? JSON.stringify(shell) : ''
+  if (text !== '' && text === loop?.text) return [{ ...next, isBusy: true }, {}]
+  const kept = nextLoop(loop ?? NO_LOOP, text)
+  return [
+    { ...next, isBusy: true, loop: kept },
+    { ...said, wakeAt: host.now() + pauseOf(kept) },
+  ]
+}
+
+function goOn(state: ShellState, input: ShellInput, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  let isAlone = state.loop !== undefined
+  const own = hostOf(withProcessRoots(host))
+  const lent = isAlone ? watched(own, () => (isAlone = false)) : own
+  return after(state, resume(state.shell, input, lent), isAlone, host)
+}
+
+const TRAP_NAMES: Readonly<Record<SignalName, readonly string[]>> = {
+  SIGTERM: ['TERM', 'SIGTERM', '15'],
+  SIGINT: ['INT', 'SIGINT', '2'],
+  SIGHUP: ['HUP', 'SIGHUP', '1'],
+  SIGQUIT: ['QUIT', 'SIGQUIT', '3'],
+  SIGUSR1: ['USR1', 'SIGUSR1', '10'],
+  SIGUSR2: ['USR2', 'SIGUSR2', '12'],
+  SIGKILL: [],
+}
+
+function trapFor({ shell }: ShellState, signal: SignalName): string | undefined {
+  const { traps } = shell.tasks[MAIN]!.scope
+  const name = TRAP_NAMES[signal].find((candidate) => traps[candidate] !== undefined)
+  return name === undefined ? undefined : traps[name]
+}
+
+/** `wait` does not go on waiting once a trap has run. */
+function withoutWait(shell: Shell): Shell {
+  const main = shell.tasks[MAIN]!
+  const frames = main.frames.filter(({ is }) => is !== 'wait')
+  return frames.length === main.frames.length
+    ? shell
+    : { ...shell, tasks: { ...shell.tasks, [MAIN]: { ...main, frames } } }
+}
+
+function onSignal(state: ShellState, signal: SignalName, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  const trap = trapFor(state, signal)
+  if (trap === undefined) return [state, unhandled(signal, host)]
+  const parsed = parseScript(trap)
+  const script: Script = 'script' in parsed ? parsed.script : []
+  const interrupted = { ...state, shell: withoutWait(state.shell) }
+  return goOn(interrupted, { type: 'trapped', script }, host)
+}
+
+/** What a program that runs reads; ctrl-D ends it. */
+function onTypedAtProgram(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  if (!text.endsWith(END_OF_INPUT)) return goOn(state, { type: 'typed', text }, host)
+  const rest = text.slice(0, -1)
+  const [read, said] = rest === '' ? [state, {}] : goOn(state, { type: 'typed', text: rest }, host)
+  const [ended, output] = goOn(read, { type: 'endOfInput' }, host)
+  return [ended, { ...output, printed: [...(said.printed ?? []), ...(output.printed ?? [])] }]
+}
+
+/** What came before the end of input is a script like any other. */
+function onLastTyped(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  if (text === '') return [state, { exit: state.shell.tasks[MAIN]!.scope.lastCode }]
+  const parsed = parseScript(text)
+  if (!('script' in parsed)) return [state, { stderr: 'sh: syntax error: unexpected end of file\n', exit: 2 }]
+  const last = { ...state, interactive: false, unfinished: '', shell: withScript(state.shell, parsed.script) }
+  return goOn(last, { type: 'go' }, host)
+}
+
+/** A complete line is run; an incomplete one waits for the next. */
+function onTyped(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  if (text === INTERRUPT) return goOn({ ...state, unfinished: '' }, { type: 'interrupt' }, host)
+  if (!state.interactive || !isIdle(state.shell)) return onTypedAtProgram(state, text, host)
+  const typed = state.unfinished + text
+  if (typed.includes(END_OF_INPUT)) return onLastTyped(state, typed.slice(0, typed.indexOf(END_OF_INPUT)), host)
+  const parsed = parseScript(typed)
+  if ('incomplete' in parsed) return [{ ...state, unfinished: typed }, {}]
+  if ('error' in parsed) return [{ ...state, unfinished: '' }, { stderr: `sh: ${parsed.error}\n` }]
+  const ready = { ...state, unfinished: '', shell: withScript(state.shell, parsed.script) }
+  const resumed = resume(ready.shell, { type: 'go' }, hostOf(withProcessRoots(host)))
+  const { done } = resumed[1]
+  const [next, output] = after(ready, resumed, false, host)
+  const left = done !== undefined && /(^|\n|;)\s*exit\b/.test(typed)
+  return [next, left ? { ...output, exit: done & 255 } : output]
+}
+
+/** `/ # ` of busybox; `root@web:/# ` of bash. */
+function promptOf({ shell, unfinished }: ShellState, host: NodeHost): string {
+  if (unfinished !== '') return '> '
+  const { directory } = shell.tasks[MAIN]!.scope
+  const mark = host.user.uid === 0 ? '#' : '$'
+  if (baseName(host.argv[0] ?? 'sh') !== 'bash') return `${directory} ${mark} `
+  const home = environmentOf(host, 'HOME') ?? '/'
+  const shown = home !== '/' && `${directory}/`.startsWith(`${home}/`) ? `~${directory.slice(home.length)}` : directory
+  return `${host.user.uid === 0 ? 'root' : host.user.uid}@${host.hostname}:${shown}${mark} `
+}
+
+type Turned = readonly [ShellState | null, ProgramOutput]
+
+type Running = Extract<Frame, { is: 'program' }>
+
+/** A program of the image that a task of a script has come to: `sh -c 'prepare; exec nginx'`, `httpd -f & sleep 1d`. */
+function serverIn({ shell, interactive }: ShellState, task: number, host: NodeHost): Running | undefined {
+  const frame = shell.tasks[task]?.frames.at(-1)
+  return !interactive && frame?.is === 'program' && host.executable(frame.name) ? frame : undefined
+}
+
+const hostOfServer = (host: NodeHost, { argv, environment }: Running): NodeHost => ({
+  ...host,
+  argv,
+  environment: Object.entries(environment),
+})
+
+/** For which task something is that comes from outside: whose port was dialled, or who is in front. */
+function taskFor({ ports = {} }: ShellState, input: ProgramInput): number {
+  if (input.type !== 'http' && input.type !== 'line') return MAIN
+  return Number(Object.keys(ports).find((task) => ports[Number(task)]!.includes(input.port)) ?? MAIN)
+}
+
+function serve(state: ShellState, id: number, server: Running, input: ProgramInput, host: NodeHost): Turned {
+  const [next, output] = host.executable(server.name)!.run(server.state, input, hostOfServer(host, server))
+  if (next === server.state) return [state, output]
+  const task = state.shell.tasks[id]!
+  const frames = [...task.frames.slice(0, -1), { ...server, state: next }]
+  return [{ ...state, shell: { ...state.shell, tasks: { ...state.shell.tasks, [id]: { ...task, frames } } } }, output]
+}
+
+function portsOf(server: Running, host: NodeHost): readonly number[] {
+  const [, { listens = [] }] = host
+    .executable(server.name)!
+    .run(undefined, { type: 'start' }, hostOfServer(host, server))
+  return listens
+}
+
+/** The ports of servers that the script has just come to, and no longer those of servers that are gone. */
+function opening([state, output]: Turned, host: NodeHost): Turned {
+  if (!state || state.interactive || output.exit !== undefined) return [state, output]
+  const { ports: known = {}, shell } = state
+  const serving = Object.keys(shell.tasks)
+    .map(Number)
+    .filter((task) => serverIn(state, task, host))
+  if (serving.length === Object.keys(known).length && serving.every((task) => known[task])) return [state, output]
+  const ports = Object.fromEntries(
+    serving.map((task) => [task, known[task] ?? portsOf(serverIn(state, task, host)!, host)]),
+  )
+  return [
+    { ...state, ports },
+    { ...output, listens: Object.values(ports).flat() },
+  ]
+}
+
+const piecesOf = ({ printed = [], stdout, stderr }: ProgramOutput): NonNullable<ProgramOutput['printed']> => [
+  ...printed,
+  ...(stdout ? [{ stream: 'stdout', text: stdout } as const] : []),
+  ...(stderr ? [{ stream: 'stderr', text: stderr } as const] : []),
+]
+
+/** Whoever sits at a terminal is told when it is their turn. */
+function prompted([state, output]: Turned, before: ShellState | null, input: ProgramInput, host: NodeHost): Turned {
+  if (!state?.interactive || !host.isAtTerminal || output.exit !== undefined || !isIdle(state.shell))
+    return [state, output]
+  if (before && input.type !== 'stdin' && isIdle(before.shell)) return [state, output]
+  const { stdout: _out, stderr: _err, ...rest } = output
+  return [state, { ...rest, printed: [...piecesOf(output), { stream: 'stdout', text: promptOf(state, host) }] }]
+}
+
+function turn(state: ShellState | null, input: ProgramInput, host: NodeHost): Turned {
+  if (!state) {
+    const begun = begin(host)
+    if (!('shell' in begun)) return [null, begun]
+    return begun.interactive ? [begun, {}] : goOn(begun, { type: 'go' }, host)
+  }
+  const task = taskFor(state, input)
+  const server = serverIn(state, task, host)
+  const isTrapped = input.type === 'signal' && trapFor(state, input.signal) !== undefined
+  if (server && input.type !== 'woke' && input.type !== 'stdin' && !isTrapped)
+    return serve(state, task, server, input, host)
+  if (input.type === 'signal') return onSignal(state, input.signal, host)
+  if (input.type === 'stdin') return onTyped(state, input.text, host)
+  return goOn(state, { type: 'go' }, host)
+}
+
+/** Lines that were typed while a program ran and did not read them are run now, and shown behind the prompt. */
+function withTyped([state, output]: Turned, host: NodeHost): Turned {
+  const ahead = state?.interactive && output.exit === undefined ? typedAhead(state.shell) : undefined
+  if (!state || !ahead) return [state, output]
+  const text = `${ahead.line}\n`
+  const input: ProgramInput = { type: 'stdin', text }
+  const before = { ...state, shell: ahead.rest }
+  const [next, said] = withTyped(prompted(onTyped(before, text, host), before, input, host), host)
+  const echo = host.isAtTerminal ? [{ stream: 'stdout', text } as const] : []
+  const { stdout: _out, stderr: _err, ...rest } = said
+  return [next, { ...rest, printed: [...piecesOf(output), ...echo, ...piecesOf(said)] }]
+}
+
+export const shell: NodeProgram<ShellState | null> = {
+  run: (before, input, host) => {
+    const state = before ?? null
+    return withTyped(prompted(opening(turn(state, input, host), host), state, input, host), host)
+  },
+}

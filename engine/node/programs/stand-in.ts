@@ -1,0 +1,94 @@
+/**
+ * What runs in images of which nothing is modelled. It listens where its container says that somebody does, is well, and ends well where it is
+ * expected to end: so what a guide installs comes up. Whoever looks closer is told what it is.
+ *
+ * Upstream: none; each of these images is a program of somebody
+ * Left out: what it would do, but for being there.
+ */
+
+import type { Container, Pod } from '../../api/types.generated.ts'
+import { healthy, isHealthCheck } from '../../images/grpc-health.ts'
+import type { ProgramOutput } from '../../images/program.ts'
+import { listener } from '../../images/small-programs.ts'
+import { plain } from '../../images/web-server.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
+import { containersOf, isSidecar, kindOf } from '../kubelet/container-kind.ts'
+import { portNumber } from '../kubelet/container-ports.ts'
+import { imageOf } from '../runtime/image-store.ts'
+import type { NodeHost, NodeProgram } from './node-host.ts'
+
+const NOTHING = 'kubefold does not model what is in this image'
+
+/** A server that one asks for something else learns the same. */
+export const standInAnswer = plain('kubefold runs a stand-in here, because it does not model this image\n')
+
+export const standInBanner = (ports: readonly number[]): string =>
+  `${NOTHING}: a stand-in ${ports.length === 0 ? 'runs' : `listens on port ${ports.join(', ')}`}\n`
+
+/** Where somebody is to be found according to a container: its ports, and those that its probes ask. */
+function portsOf(container: Container): readonly number[] {
+  const { livenessProbe, readinessProbe, startupProbe, ports = [] } = container
+  const asked = [livenessProbe, readinessProbe, startupProbe].flatMap((probe) => {
+    const port = probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port
+    return port === undefined ? [] : (portNumber(container, port) ?? [])
+  })
+  const named = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ containerPort }) => containerPort)
+  return [...new Set([...named, ...asked])]
+}
+
+/** Of a container that names no port: where most servers are. */
+const USUAL = [80, 8080]
+
+function listensOn({ kernel, isListening }: NodeHost): readonly number[] {
+  const { container, pod, running, turn } = kernel()
+  const exposed = imageOf(turn.machine.images, running.imageDigest)?.content.exposes ?? []
+  const own = [...new Set([...portsOf(container), ...exposed])]
+  const others = containersOf(pod.pod).flatMap(portsOf)
+  const wanted = own.length > 0 ? own : USUAL.filter((port) => !others.includes(port))
+  return wanted.filter((port) => !isListening(port))
+}
+
+/** Others wait for it to be done. */
+const isToEnd = (pod: Pod, container: Container): boolean =>
+  kindOf(pod, container.name) === 'init' ? !isSidecar(container) : pod.spec.restartPolicy !== 'Always'
+
+function begin(host: NodeHost): ProgramOutput {
+  if (!host.isFirst && !host.isOfFirst) return { stdout: `${NOTHING}: ${host.argv[0]} does nothing\n`, exit: 0 }
+  const { container, pod } = host.kernel()
+  if (isToEnd(pod.pod, container)) return { stdout: `${NOTHING}: a stand-in ends as if all were done\n`, exit: 0 }
+  const listens = listensOn(host)
+  return { listens, stdout: standInBanner(listens) }
+}
+
+/** A webhook lets everything pass; who writes an object is told that nobody acts upon it. */
+function reviewed(request: HttpRequest): HttpResponse | undefined {
+  if (!request.body.includes('"AdmissionReview"')) return undefined
+  const { apiVersion, kind, request: asked } = JSON.parse(request.body) as Review
+  const warnings = [
+    `kubefold does not model who acts upon objects of kind ${asked.kind.kind}: this one is kept, and nothing comes of it`,
+  ]
+  const body = JSON.stringify({ apiVersion, kind, response: { uid: asked.uid, allowed: true, warnings } })
+  return { code: 200, headers: [['Content-Type', 'application/json']], body }
+}
+
+interface Review {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly request: { readonly uid: string; readonly kind: { readonly kind: string } }
+}
+
+export const standInResponse = (request: HttpRequest): HttpResponse =>
+  isHealthCheck(request) ? healthy() : (reviewed(request) ?? standInAnswer)
+
+export const anyProgram: NodeProgram<null> = {
+  ignoresEnvironment: true,
+  run: (_state, input, host) => {
+    if (input.type === 'start') return [null, begin(host)]
+    if (input.type === 'signal') return [null, { exit: 0 }]
+    return [null, input.type === 'http' ? { response: standInResponse(input.request) } : {}]
+  },
+}
+
+/** A server of which nothing is modelled but that it runs, there or where its container says: whoever asks it learns that. */
+export const standIn = (port: number): NodeProgram<string> | NodeProgram<null> =>
+  port === 0 ? anyProgram : listener(port, standInBanner([port]).trimEnd(), standInAnswer)

@@ -1,0 +1,42 @@
+/** Exec probes and lifecycle hooks in a stand-in container. */
+
+import { environmentOf } from '../../../images/program.ts'
+import type { Millis } from '../../../std/time.ts'
+import { processById } from '../../runtime/runtime.ts'
+import type { NodeHost, NodeProgram } from '../node-host.ts'
+import { hasStarted } from './server.ts'
+
+/** A probe passes once the container has started up, whatever its command is. */
+export const standInProbe: NodeProgram<null> = {
+  ignoresEnvironment: true,
+  run: (_state, _input, host) => {
+    const { pod, running } = host.kernel()
+    const isUp = hasStarted(processById(pod.processes, running.id)?.state)
+    return [null, isUp ? { exit: 0 } : { stderr: 'the application is still starting', exit: 1 }]
+  },
+}
+
+const UNITS: Readonly<Record<string, Millis>> = { '': 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }
+
+/** `$NAME`, `${NAME}`, `${NAME:-5}` and `$(NAME)`. */
+const VARIABLE = /\$[{(]?(\w+)(?::?-([\w.]*))?[})]?/g
+
+const SLEEP = /\bsleep[\s=]+["']?(?:(\d+(?:\.\d+)?)([smhd]?)|inf)/g
+
+/** The total of the `sleep` commands in a command line. Loops count once. */
+function sleepTimeOf(host: NodeHost): Millis {
+  const line = host.argv
+    .join(' ')
+    .replace(VARIABLE, (_all, name, fallback) => environmentOf(host, name) ?? fallback ?? '')
+  let total = 0
+  for (const [, amount = '1', unit = 'd'] of line.matchAll(SLEEP)) total += Number(amount) * UNITS[unit]!
+  return Math.round(total)
+}
+
+/** A hook succeeds after the time that it sleeps. */
+export const standInHook: NodeProgram<null> = {
+  run: (_state, input, host) => {
+    const time = input.type === 'start' ? sleepTimeOf(host) : 0
+    return [null, time > 0 ? { wakeAt: host.now() + time } : { exit: 0 }]
+  },
+}

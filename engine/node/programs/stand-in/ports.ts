@@ -1,0 +1,97 @@
+/** The ports on which a stand-in listens. */
+import type { Container, Pod, Service } from '../../../api/types.generated.ts'
+import type { View } from '../../../client/controller.ts'
+import { standInFor } from '../../../images/stand-in/choice.ts'
+import { forgetful } from '../../../std/remembered.ts'
+import { portNumber } from '../../kubelet/container-ports.ts'
+import { imageOf } from '../../runtime/image-store.ts'
+import type { Kernel } from '../node-host.ts'
+
+/** The ports that a container's probes and hooks connect to. */
+export function probedPortsOf(container: Container): readonly number[] {
+  const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container
+  const probed = [livenessProbe, readinessProbe, startupProbe].map(
+    (probe) => probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port,
+  )
+  const hooked = [lifecycle?.postStart?.httpGet?.port, lifecycle?.preStop?.httpGet?.port]
+  return [...probed, ...hooked].flatMap((port) => (port === undefined ? [] : (portNumber(container, port) ?? [])))
+}
+
+export const portsNamedBy = (container: Container): readonly number[] => [
+  ...(container.ports ?? []).map(({ containerPort }) => containerPort),
+  ...probedPortsOf(container),
+]
+
+type ServiceIndex = ReadonlyMap<string, readonly Service[]>
+
+/** Indexes Services by namespace and one label of their selector, so that a Pod need not look at all of them. */
+function indexServices(services: readonly Service[]): ServiceIndex {
+  const index = new Map<string, Service[]>()
+  for (const service of services) {
+    const [label] = Object.entries(service.spec?.selector ?? {})
+    if (!label) continue
+    const key = `${service.metadata.namespace} ${label.join('=')}`
+    if (!index.get(key)?.push(service)) index.set(key, [service])
+  }
+  return index
+}
+
+const indexes = forgetful<object, ServiceIndex>()
+
+function serviceIndexOf(view: View): ServiceIndex {
+  const version = view.version?.('services')
+  const known = version && indexes.get(version)
+  if (known) return known
+  const index = indexServices(view.list<Service>('services'))
+  if (version) indexes.set(version, index)
+  return index
+}
+
+/** The numeric target ports of the Services that select the Pod. A named one is among the container ports. */
+function targetPortsOf(view: View, { metadata: { namespace, labels = {} } }: Pod): readonly number[] {
+  const index = serviceIndexOf(view)
+  return Object.entries(labels)
+    .flatMap((label) => index.get(`${namespace} ${label.join('=')}`) ?? [])
+    .filter(({ spec }) => Object.entries(spec!.selector!).every(([key, value]) => labels[key] === value))
+    .flatMap(({ spec }) => spec!.ports ?? [])
+    .flatMap(({ port, targetPort = port }) => (typeof targetPort === 'number' ? targetPort : []))
+}
+
+/** For a Pod that names no port at all. */
+const COMMON_PORTS = [80, 8080]
+
+const SERVER_PORTS: Readonly<Record<string, number>> = {
+  httpd: 80,
+  memcached: 11_211,
+  mongo: 27_017,
+  mysql: 3306,
+  nginx: 80,
+  postgres: 5432,
+  rabbitmq: 5672,
+  redis: 6379,
+}
+
+/** The well-known port of the image's server, if kubefold knows one. */
+function defaultPortsOf({ turn, running }: Kernel): readonly number[] {
+  const content = imageOf(turn.machine.images, running.imageDigest)?.content
+  const [program = '', argument] = content?.executables?.[0]?.program.split(' ') ?? []
+  const port = program === 'stand-in' ? Number(argument) : SERVER_PORTS[program]
+  return port ? [port] : (content?.exposes ?? [])
+}
+
+/** Ports that no container of the Pod names belong to its first regular container that is a stand-in. */
+function unclaimedPorts(kernel: Kernel): readonly number[] {
+  const { turn, container } = kernel
+  const { pod } = kernel.pod
+  const { containers, initContainers = [], hostNetwork } = pod.spec
+  const settings = turn.machine.imageSettings!
+  const first = containers.find((one) => one.name === container.name || standInFor(settings, pod, one))
+  const claimed = [...containers, ...initContainers].flatMap(portsNamedBy)
+  const isFirst = first?.name === container.name
+  const ports = [...(isFirst ? targetPortsOf(turn.at.view, pod) : []), ...defaultPortsOf(kernel)]
+  if (isFirst && ports.length + claimed.length === 0 && !hostNetwork) return COMMON_PORTS
+  return ports.filter((port) => !claimed.includes(port))
+}
+
+export const standInPorts = (kernel: Kernel): readonly number[] =>
+  kernel.running.standIn?.rule?.listens ?? [...new Set([...portsNamedBy(kernel.container), ...unclaimedPorts(kernel)])]

@@ -1,0 +1,155 @@
+/**
+ * The main process of a stand-in container. It starts up, listens, checks its dependencies and shuts down as its `ImageRule` says.
+ *
+ * Left out: every protocol except that HTTP and gRPC health requests succeed; files that the real program would write.
+ */
+
+import { milliOf } from '../../../api/quantity-units.ts'
+import type { Container, Pod } from '../../../api/types.generated.ts'
+import type { FetchFailure, ProgramOutput } from '../../../images/program.ts'
+import type { ImageRule } from '../../../images/registry/image-settings.ts'
+import { isProbe, plain } from '../../../images/web-server.ts'
+import type { HttpRequest, HttpResponse } from '../../../std/http.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
+import { isSidecar } from '../../kubelet/container-kind.ts'
+import type { Kernel, NodeHost, NodeProgram } from '../node-host.ts'
+import { standInBanner, standInResponse } from '../stand-in.ts'
+import { portsNamedBy, standInPorts } from './ports.ts'
+
+interface State {
+  /** When start-up ends; absent afterwards. */
+  readonly startsAt?: Millis
+  /** When it exits, once it has received SIGTERM. */
+  readonly exitsAt?: Millis
+}
+
+type Step = readonly [State, ProgramOutput]
+
+const SERVING: State = {}
+
+export const hasStarted = (state: unknown): boolean => (state as State | null)?.startsAt === undefined
+
+const NO_RULE: ImageRule = { match: '' }
+
+const ruleOf = ({ running }: Kernel): ImageRule => running.standIn?.rule ?? NO_RULE
+
+/** Init containers and Jobs run to completion. So does a bare Pod that is not restarted, unless it looks like a server. */
+function runsToCompletion({ metadata, spec }: Pod, container: Container): boolean {
+  if (spec.initContainers?.some(({ name }) => name === container.name)) return !isSidecar(container)
+  if (spec.restartPolicy === 'Always') return false
+  const isOfJob = metadata.ownerReferences?.some(({ kind }) => kind === 'Job') ?? false
+  return isOfJob || (portsNamedBy(container).length === 0 && !container.readinessProbe)
+}
+
+/** A CPU limit below what start-up uses stretches it in proportion. */
+function startupTime({ startup = 0, milliCpu }: ImageRule, { resources }: Container): Millis {
+  const limit = milliOf((resources?.limits?.cpu as string | undefined) ?? '0')
+  const wanted = milliCpu?.startup ?? 0
+  return limit > 0 && wanted > limit ? Math.round((startup * wanted) / limit) : startup
+}
+
+const CAUSES: Readonly<Record<FetchFailure['error'], string>> = {
+  refused: 'connection refused',
+  'no-such-host': 'no such host',
+  timeout: 'connection timed out',
+  unreachable: 'no route to host',
+}
+
+/** The first dependency that cannot be reached, with the cause; '' if all can. */
+function unmetNeed({ turn, pod }: Kernel, needs: readonly string[]): string {
+  const from = { machine: turn.machine.name, pod: pod.pod.metadata.uid }
+  for (const address of needs) {
+    const colon = address.lastIndexOf(':')
+    const [host, port] = [address.slice(0, colon), Number(address.slice(colon + 1))]
+    if (host === 'localhost' || host.startsWith('127.')) {
+      if (!pod.processes.some(({ ports }) => ports.includes(port))) return `cannot reach ${address}: ${CAUSES.refused}`
+      continue
+    }
+    const failure = turn.at.outside?.().connect(from, host, port)
+    if (!failure) continue
+    const isDnsSilent = failure.error === 'no-such-host' && failure.after
+    return `cannot reach ${address}: ${isDnsSilent ? 'the DNS lookup timed out' : CAUSES[failure.error]}`
+  }
+  return ''
+}
+
+const NEEDS_PERIOD: Millis = seconds(2)
+
+/** Checks the dependencies, and plans the next check or the exit. */
+function watching(state: State, host: NodeHost): ProgramOutput {
+  const kernel = host.kernel()
+  const { needs = [] } = ruleOf(kernel)
+  if (needs.length === 0) return state.exitsAt === undefined ? {} : { wakeAt: state.exitsAt }
+  const wakeAt = Math.min(host.now() + NEEDS_PERIOD, state.exitsAt ?? Number.POSITIVE_INFINITY)
+  return { wakeAt, unmetNeed: unmetNeed(kernel, needs) }
+}
+
+function finishStartup({ startsAt: _, ...state }: State, host: NodeHost): Step {
+  const kernel = host.kernel()
+  const { milliCpu } = ruleOf(kernel)
+  if (runsToCompletion(kernel.pod.pod, kernel.container)) return whenNeedsAreMet(state, host)
+  const listens = standInPorts(kernel)
+  const use = milliCpu && { milliCpu: milliCpu.idle ?? 1 }
+  return [state, { listens, stdout: standInBanner(listens), ...use, ...watching(state, host) }]
+}
+
+const COMPLETED: ProgramOutput = {
+  stdout: 'kubefold does not model this program: a stand-in exits with code 0\n',
+  exit: 0,
+}
+
+function whenNeedsAreMet(state: State, host: NodeHost): Step {
+  const output = watching(state, host)
+  return [state, output.unmetNeed ? output : COMPLETED]
+}
+
+function start(host: NodeHost): Step {
+  const kernel = host.kernel()
+  const rule = ruleOf(kernel)
+  const memory = rule.memoryBytes === undefined ? {} : { memory: rule.memoryBytes }
+  const time = startupTime(rule, kernel.container)
+  if (time === 0) {
+    const [state, output] = finishStartup(SERVING, host)
+    return [state, { ...output, ...memory }]
+  }
+  const startsAt = host.now() + time
+  const cpu = rule.milliCpu && { milliCpu: rule.milliCpu.startup ?? rule.milliCpu.idle ?? 1 }
+  return [{ startsAt }, { wakeAt: startsAt, ...memory, ...cpu }]
+}
+
+function wake(state: State, host: NodeHost): Step {
+  const { startsAt, exitsAt } = state
+  if (exitsAt !== undefined && host.now() >= exitsAt) return [state, { exit: 0 }]
+  if (startsAt !== undefined) return finishStartup(state, host)
+  const { pod, container } = host.kernel()
+  return runsToCompletion(pod.pod, container) ? whenNeedsAreMet(state, host) : [state, watching(state, host)]
+}
+
+function terminate(state: State, host: NodeHost): Step {
+  const kernel = host.kernel()
+  const { onSigterm } = ruleOf(kernel)
+  if (onSigterm === 'ignore' || state.exitsAt !== undefined) return [state, {}]
+  if (!onSigterm?.exitAfter) return [state, { exit: runsToCompletion(kernel.pod.pod, kernel.container) ? 143 : 0 }]
+  const exitsAt = host.now() + onSigterm.exitAfter
+  const next = { ...state, exitsAt }
+  return [next, state.startsAt === undefined ? watching(next, host) : { wakeAt: Math.min(exitsAt, state.startsAt) }]
+}
+
+/** Clients get 503 while a dependency is down. The kubelet fails the readiness probe itself, so that liveness is unaffected. */
+function respond(request: HttpRequest, host: NodeHost): HttpResponse {
+  const { pod, running } = host.kernel()
+  const unmet = pod.processes.find(({ id }) => id === running.id)?.unmetNeed
+  return unmet && !isProbe(request) ? plain(`${unmet}\n`, 503) : standInResponse(request)
+}
+
+const STOP_SIGNALS: readonly string[] = ['SIGTERM', 'SIGINT', 'SIGQUIT']
+
+export const standInServer: NodeProgram<State> = {
+  ignoresEnvironment: true,
+  run: (state = SERVING, input, host) => {
+    if (input.type === 'start') return start(host)
+    if (input.type === 'woke') return wake(state, host)
+    if (input.type === 'signal' && STOP_SIGNALS.includes(input.signal)) return terminate(state, host)
+    return [state, input.type === 'http' ? { response: respond(input.request, host) } : {}]
+  },
+}

@@ -1,0 +1,83 @@
+/**
+ * `dd`: copies a file block by block, most often to make a large one out of nothing, and says how far it came.
+ *
+ * Upstream: busybox 1.36, GNU coreutils 9.1
+ * Left out: skip, seek, conversions, standard input and output; how long a real disk takes.
+ */
+
+import { type FileTree, isProblem } from '../../../images/file-tree.ts'
+import { absolutePath, type CommandHost, type Finished } from '../../../shell/command.ts'
+import type { NodeHost } from '../node-host.ts'
+import { roomAt, sizeOf } from '../room.ts'
+import { isBusybox } from './kernel-view.ts'
+
+const UNITS: Readonly<Record<string, number>> = {
+  '': 1,
+  c: 1,
+  w: 2,
+  b: 512,
+  k: 1024,
+  K: 1024,
+  M: 1024 ** 2,
+  G: 1024 ** 3,
+}
+
+const bytesOf = (text: string): number => {
+  const [, digits, unit = ''] = /^(\d+)([a-zA-Z]?)(?:i?B)?$/.exec(text) ?? []
+  return Number(digits ?? 0) * (UNITS[unit] ?? 1)
+}
+
+/** What never ends, and is nothing worth keeping. */
+const ENDLESS: ReadonlySet<string> = new Set(['/dev/zero', '/dev/urandom', '/dev/random'])
+
+interface Source {
+  readonly text: string
+  readonly size: number
+}
+
+function sourceOf(files: FileTree, path: string): Source | undefined {
+  if (ENDLESS.has(path)) return { text: '', size: Number.POSITIVE_INFINITY }
+  if (path === '/dev/null') return { text: '', size: 0 }
+  const node = files.stat(path)
+  return node?.kind === 'file' ? { text: node.text, size: sizeOf(node) } : undefined
+}
+
+/** Both tools measure what they copied; one says it once, the other twice. */
+function amount(host: NodeHost, bytes: number): string {
+  const mebibytes = (bytes / 1024 ** 2).toFixed(1)
+  if (isBusybox(host))
+    return `${bytes} bytes (${mebibytes}MB) copied, 0.010000 seconds, ${(bytes / 1024 ** 2 / 0.01).toFixed(1)}MB/s`
+  const both = `${Math.round(bytes / 1e6)} MB, ${Math.round(bytes / 1024 ** 2)} MiB`
+  return `${bytes} bytes (${both}) copied, 0.01 s, ${(bytes / 1e7).toFixed(1)} GB/s`
+}
+
+const records = (bytes: number, block: number): string => `${Math.floor(bytes / block)}+${bytes % block === 0 ? 0 : 1}`
+
+export function dd(host: NodeHost, { argv, directory }: CommandHost): Finished {
+  const wanted = Object.fromEntries(argv.slice(1).map((word) => word.split(/=(.*)/s, 2))) as Record<string, string>
+  if (!wanted.if || !wanted.of)
+    return { err: 'dd: kubefold models only copying between files: say if= and of=\n', code: 1 }
+  const files = host.files()
+  const block = bytesOf(wanted.bs ?? '512')
+  const from = absolutePath(directory, wanted.if)
+  const source = sourceOf(files, from)
+  if (!source) return { err: `dd: can't open '${wanted.if}': No such file or directory\n`, code: 1 }
+  const asked = Math.min(
+    source.size,
+    wanted.count === undefined ? Number.POSITIVE_INFINITY : Number(wanted.count) * block,
+  )
+  const to = absolutePath(directory, wanted.of)
+  const room = to === '/dev/null' ? Number.POSITIVE_INFINITY : roomAt(host, to)
+  const copied = Math.min(asked, room)
+  if (copied === Number.POSITIVE_INFINITY)
+    return { err: `dd: kubefold does not model copying without an end: say count=\n`, code: 1 }
+  const problem = to === '/dev/null' ? undefined : files.write(to, source.text.slice(0, copied), undefined, copied)
+  if (isProblem(problem)) return { err: `dd: can't open '${wanted.of}': ${problem.problem}\n`, code: 1 }
+  const isFull = copied < asked
+  const read = isFull ? Math.min(asked, (Math.floor(copied / block) + 1) * block) : copied
+  const said = `${records(read, block)} records in\n${records(copied, block)} records out\n`
+  return {
+    err: `${isFull ? `dd: error writing '${wanted.of}': No space left on device\n` : ''}${said}${wanted.status === 'none' ? '' : `${amount(host, copied)}\n`}`,
+    ...(isFull && { code: 1 }),
+  }
+}

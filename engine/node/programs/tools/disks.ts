@@ -1,0 +1,168 @@
+/**
+ * `df` and `du`: how full disks are, and what takes the room. A container's root, its own files and its machine's disk are one and the same
+ * disk, which is why one Pod can fill it for all.
+ *
+ * Upstream: busybox 1.36, GNU coreutils 9.1
+ * Left out: inodes, what is masked below /proc.
+ */
+
+import { type FileTree, isProblem, type Mount } from '../../../images/file-tree.ts'
+import { absolutePath, type CommandHost, type Finished } from '../../../shell/command.ts'
+import { readArguments } from '../../../shell/commands/arguments.ts'
+import { sortedValues } from '../../../std/sorted.ts'
+import type { Machine } from '../../slice.ts'
+import type { NodeHost } from '../node-host.ts'
+import { roomIn } from '../room.ts'
+import { toldMounts } from '../shell-files.ts'
+import { busyboxUsage, isBusybox } from './kernel-view.ts'
+import { humanSize } from './processes.ts'
+
+interface Disk {
+  readonly name: string
+  /** Both in kibibytes. */
+  readonly size: number
+  readonly used: number
+  readonly at: string
+}
+
+const KIB = 1024
+const OF_THE_SYSTEM = 3_900_000
+
+/** A file takes whole blocks. */
+const blocksOf = (bytes: number): number => Math.ceil(bytes / 4096) * 4
+
+const sizeOf = ({ files }: Mount): number =>
+  sortedValues(files).reduce(
+    (sum, { kind, size, text }) => sum + (kind === 'file' ? blocksOf(size ?? text.length) : 0),
+    0,
+  )
+
+export function machineDisk({ capacity, images }: Machine): Pick<Disk, 'size' | 'used'> {
+  const pulled = sortedValues(images).reduce((sum, image) => sum + image.sizeBytes / KIB, 0)
+  return { size: Math.floor(capacity.ephemeralBytes / KIB), used: Math.round(OF_THE_SYSTEM + pulled * 2.5) }
+}
+
+const SMALL = 65_536
+
+/** What has no size is not listed: control groups, and what the kernel makes up. */
+const hasSize = ({ at, fileSystem }: Mount): boolean => fileSystem !== 'cgroup2' && !at.startsWith('/proc')
+
+function disksOf(host: NodeHost): readonly Disk[] {
+  const disk = machineDisk(host.kernel().turn.machine)
+  const [root, ...others] = toldMounts(host)
+    .filter(hasSize)
+    .map((mount): Disk => {
+      if (mount.fileSystem === 'tmpfs')
+        return { name: 'tmpfs', size: Math.floor(roomIn(host, mount)! / KIB), used: sizeOf(mount), at: mount.at }
+      return { name: mount.fileSystem === 'overlay' ? 'overlay' : '/dev/sda1', ...disk, at: mount.at || '/' }
+    })
+  const device = { name: 'tmpfs', size: SMALL, used: 0, at: '/dev' }
+  return [root!, device, ...others, { name: 'shm', size: SMALL, used: 0, at: '/dev/shm' }]
+}
+
+/** GNU rounds up, and shows one decimal of small numbers. */
+function gnuSize(kibibytes: number): string {
+  if (kibibytes === 0) return '0'
+  const power = Math.min(3, Math.floor(Math.log2(kibibytes) / 10))
+  const count = kibibytes / KIB ** power
+  const shown = count < 10 ? (Math.ceil(count * 10) / 10).toFixed(1) : String(Math.ceil(count))
+  return `${shown}${'KMGT'[power]}`
+}
+
+const gnuDisks = (disks: readonly Disk[], isHuman: boolean): string => {
+  const shown = isHuman ? gnuSize : String
+  const titles = ['Filesystem', isHuman ? 'Size' : '1K-blocks', 'Used', isHuman ? 'Avail' : 'Available', 'Use%']
+  const rows = disks.map(({ name, size, used }) => {
+    const percent = `${Math.ceil((used * 100) / size)}%`
+    return [name, shown(size), shown(used), shown(size - used), percent]
+  })
+  const widths = [14, 5, 5, 5, 4].map((least, i) => Math.max(least, ...[titles, ...rows].map((row) => row[i]!.length)))
+  const line = (row: readonly string[], at: string) =>
+    `${row.map((text, i) => (i === 0 ? text.padEnd(widths[i]!) : text.padStart(widths[i]!))).join(' ')} ${at}\n`
+  return line(titles, 'Mounted on') + rows.map((row, i) => line(row, disks[i]!.at)).join('')
+}
+
+function busyboxDisks(disks: readonly Disk[], isHuman: boolean, unit: number): string {
+  const shown = (size: number) => (isHuman ? humanSize(size) : String(Math.round(size / unit)))
+  const title = isHuman ? 'Size' : unit === 1 ? '1K-blocks' : '1M-blocks'
+  const lines = disks.map(({ name, size, used, at }) => {
+    const sizes = [size, used, size - used].map((count) => shown(count).padStart(9)).join(' ')
+    return `${name.padEnd(20)} ${sizes} ${String(Math.round((used * 100) / size)).padStart(3)}% ${at}\n`
+  })
+  return `${'Filesystem'.padEnd(20)} ${title.padStart(9)}      Used Available Use% Mounted on\n${lines.join('')}`
+}
+
+/** The mount that a path lies in. */
+const diskAt = (disks: readonly Disk[], path: string): Disk =>
+  disks
+    .filter(({ at }) => at === '/' || path === at || path.startsWith(`${at}/`))
+    .toSorted((a, b) => b.at.length - a.at.length)[0]!
+
+export function df(host: NodeHost, { argv, directory }: CommandHost): Finished {
+  const read = readArguments(argv, { flags: 'PkmhTai', values: 'Bt' })
+  if (typeof read === 'string')
+    return busyboxUsage(
+      'df',
+      '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...',
+      read.split('\n')[0]!.replace('df: ', ''),
+    )
+  const { flags, operands } = read
+  const all = disksOf(host)
+  const paths = operands.map((name) => absolutePath(directory, name))
+  const lost = operands.filter((_name, i) => paths[i] !== '/' && !host.files().stat(paths[i]!))
+  if (lost.length > 0) return { err: lost.map((name) => `df: ${name}: No such file or directory\n`).join(''), code: 1 }
+  const disks = paths.length > 0 ? paths.map((path) => diskAt(all, path)) : all
+  if (!isBusybox(host)) return { out: gnuDisks(disks, flags.has('h')) }
+  return { out: busyboxDisks(disks, flags.has('h'), flags.has('m') ? KIB : 1) }
+}
+
+interface Measured {
+  readonly path: string
+  readonly size: number
+}
+
+/** A directory takes a block itself. */
+const OF_A_DIRECTORY = 4
+
+/** All directories from below, each with everything in it. */
+function measure(files: FileTree, path: string, each: (found: Measured) => void): number {
+  const node = files.lstat(path || '/')
+  if (node?.kind === 'link') return 0
+  const names = files.list(path || '/')
+  if (isProblem(names)) return blocksOf(node?.size ?? node?.text.length ?? 0)
+  const inside = names.filter((name) => path !== '' || !['proc', 'sys', 'dev'].includes(name))
+  const size = inside.reduce((sum, name) => sum + measure(files, `${path}/${name}`, each), OF_A_DIRECTORY)
+  each({ path, size })
+  return size
+}
+
+export function du(host: NodeHost, { argv, directory }: CommandHost): Finished {
+  const read = readArguments(argv, { flags: 'aHLscxhmk', values: 'd', long: { 'max-depth': 'd' } })
+  if (typeof read === 'string')
+    return busyboxUsage('du', '[-aHLdclsxhmk] [FILE]...', read.split('\n')[0]!.replace('du: ', ''))
+  const { flags, values, operands } = read
+  const shown = (size: number) => {
+    if (flags.has('h')) return isBusybox(host) ? humanSize(size) : gnuSize(size)
+    return String(flags.has('m') ? Math.ceil(size / KIB) : size)
+  }
+  const deepest = flags.has('s') ? 0 : Number(values.d ?? Number.POSITIVE_INFINITY)
+  let [out, err] = ['', '']
+  for (const name of operands.length > 0 ? operands : ['.']) {
+    const path = absolutePath(directory, name)
+    const top = path === '/' ? '' : path
+    if (top !== '' && !host.files().lstat(top)) {
+      err += isBusybox(host)
+        ? `du: ${name}: No such file or directory\n`
+        : `du: cannot access '${name}': No such file or directory\n`
+      continue
+    }
+    const found: Measured[] = []
+    const whole = measure(host.files(), top, (one) => void found.push(one))
+    if (found.length === 0) found.push({ path: top, size: whole })
+    for (const { path: below, size } of found) {
+      const rest = below.slice(top.length)
+      if (rest.split('/').length - 1 <= deepest) out += `${shown(size)}\t${name === '/' && rest ? rest : name + rest}\n`
+    }
+  }
+  return { out, err, ...(err && { code: 1 }) }
+}

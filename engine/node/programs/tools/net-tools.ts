@@ -1,0 +1,193 @@
+/**
+ * The older tools beside `ip`: `ifconfig`, `route`, `arp`; and `netstat` and `ss`, which say who listens.
+ *
+ * Upstream: busybox 1.36, and iproute2 6.1 for ss
+ * Left out: counters of packets and bytes, connections that stand, UDP and UNIX sockets.
+ */
+
+import type { Finished } from '../../../shell/command.ts'
+import { readArguments } from '../../../shell/commands/arguments.ts'
+import { macOf } from '../../../std/hardware.ts'
+import { formatIpv4, lastOf, parseCidr } from '../../../std/ipv4.ts'
+import { openOn } from '../../daemons.ts'
+import { recordsIn } from '../../kubelet/resting-pod.ts'
+import { gatewayOf } from '../../network/flannel.ts'
+import { isLoopback, type Link } from '../../network/ip-command.ts'
+import type { Process } from '../../runtime/process.ts'
+import type { NodeHost } from '../node-host.ts'
+import { busyboxUsage, isOnMachine, linksIn, networkOf, routeLines, unchangeable } from './kernel-view.ts'
+import { processesIn } from './processes.ts'
+
+const netmask = (cidr: string): string => {
+  const range = parseCidr(cidr)
+  return formatIpv4(2 ** 32 - 1 - (lastOf(range) - range.base))
+}
+
+/** `10.244.1.2/24 brd 10.244.1.255 scope global eth0` */
+function inetText(link: Link): readonly string[] {
+  return link.addresses.map(([family, text]) => {
+    const [cidr = '', ...more] = text.split(' ')
+    if (family === 'inet6') return `inet6 addr: ${cidr} Scope:${isLoopback(link) ? 'Host' : 'Link'}`
+    const broadcast = more[0] === 'brd' ? `  Bcast:${more[1]}` : isLoopback(link) ? '' : '  Bcast:0.0.0.0'
+    return `inet addr:${cidr.split('/')[0]}${broadcast}  Mask:${netmask(cidr)}`
+  })
+}
+
+function interfaceText(link: Link): string {
+  const title = isLoopback(link)
+    ? 'Link encap:Local Loopback  '
+    : `Link encap:Ethernet  HWaddr ${link.hardware.toUpperCase()}  `
+  const flags = isLoopback(link) ? 'UP LOOPBACK RUNNING' : 'UP BROADCAST RUNNING MULTICAST'
+  const lines = [
+    ...inetText(link),
+    `${flags}  MTU:${link.mtu}  Metric:1`,
+    'RX packets:0 errors:0 dropped:0 overruns:0 frame:0',
+    'TX packets:0 errors:0 dropped:0 overruns:0 carrier:0',
+    `collisions:0 txqueuelen:${link.queue ?? 0} `,
+    'RX bytes:0 (0.0 B)  TX bytes:0 (0.0 B)',
+  ]
+  return `${link.name.padEnd(9)} ${title}\n${lines.map((line) => `          ${line}\n`).join('')}\n`
+}
+
+export function ifconfig(host: NodeHost, [, name, ...changes]: readonly string[]): Finished {
+  if (changes.length > 0) return unchangeable(host, 'ifconfig: SIOCSIFFLAGS', 1)
+  const links = linksIn(host).filter((link) => name === undefined || name === '-a' || link.name === name)
+  if (links.length === 0)
+    return { err: `ifconfig: ${name}: error fetching interface information: Device not found\n`, code: 1 }
+  return {
+    out: links
+      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+      .map(interfaceText)
+      .join(''),
+  }
+}
+
+interface Row {
+  readonly destination: string
+  readonly gateway: string
+  readonly mask: string
+  readonly device: string
+}
+
+/** `10.244.0.0/16 via 10.244.1.1 dev eth0` */
+function rowOf(line: string): Row {
+  const [to = '', ...rest] = line.split(' ')
+  const behind = (word: string) => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined)
+  const range = to === 'default' ? '0.0.0.0/0' : to
+  const destination = range.split('/')[0]!
+  return { destination, gateway: behind('via') ?? '0.0.0.0', mask: netmask(range), device: behind('dev') ?? 'eth0' }
+}
+
+/** `route`, and `netstat -r` with other last columns. */
+function routingTable(host: NodeHost, isNumeric: boolean, columns: readonly [title: string, values: string]): string {
+  const [title, values] = columns
+  const lines = routeLines(host).map((line) => {
+    const { destination, gateway, mask, device } = rowOf(line)
+    const to = !isNumeric && mask === '0.0.0.0' ? 'default' : destination
+    const via = !isNumeric && gateway === '0.0.0.0' ? '*' : gateway
+    const flags = gateway === '0.0.0.0' ? 'U' : 'UG'
+    return `${to.padEnd(15)} ${via.padEnd(15)} ${mask.padEnd(15)} ${flags.padEnd(5)} ${values} ${device}\n`
+  })
+  return `Kernel IP routing table\nDestination     Gateway         Genmask         Flags ${title} Iface\n${lines.join('')}`
+}
+
+export function route(host: NodeHost, argv: readonly string[]): Finished {
+  if (argv.some((word) => word === 'add' || word === 'del')) return unchangeable(host, 'route: SIOCADDRT', 1)
+  return {
+    out: routingTable(
+      host,
+      argv.some((word) => /^-\w*n/.test(word)),
+      ['Metric Ref    Use', '0      0        0'],
+    ),
+  }
+}
+
+export function arp(host: NodeHost): Finished {
+  const network = networkOf(host)
+  if (isOnMachine(host) || network.podCidr === undefined) return {}
+  return { out: `? (${gatewayOf(network.podCidr)}) at ${macOf(network.node, 'cni0')} [ether]  on eth0\n` }
+}
+
+interface Listener {
+  readonly address: string
+  readonly port: number
+  /** `1/nginx`; a dash for processes that are not seen from here. */
+  readonly owner: string
+}
+
+/** Servers written in Go open one socket for both families of addresses. */
+const IN_GO: ReadonlySet<string> = new Set([
+  'agnhost',
+  'coredns',
+  'echo-server',
+  'hello-app',
+  'http-echo',
+  'serve-hostname',
+  'whoami',
+])
+
+const socketsOf = ({ ports, program }: Process, owner: string): readonly Listener[] =>
+  ports.flatMap((port) =>
+    (IN_GO.has(program.split(' ', 1)[0]!) ? ['::'] : ['0.0.0.0', '::']).map((address) => ({ address, port, owner })),
+  )
+
+/** All containers of a Pod share its ports; those on the machine's network share the machine's. */
+function listenersIn(host: NodeHost): readonly Listener[] {
+  const { turn, pod } = host.kernel()
+  const pods = isOnMachine(host) ? recordsIn(turn.machine).filter((record) => record.pod.spec.hostNetwork) : [pod]
+  const visible = processesIn(host)
+  const ownerOf = (running: Process): string => {
+    const row = visible.find(({ id }) => id === running.id)
+    return row ? `${row.pid}/${row.name}` : '-'
+  }
+  const daemons = isOnMachine(host) ? openOn(turn.machine).map((one) => ({ ...one, owner: '-' })) : []
+  return [...pods.flatMap(({ processes }) => processes.flatMap((one) => socketsOf(one, ownerOf(one)))), ...daemons]
+}
+
+/** Who may connect: anybody, whatever the address. */
+const anybody = (address: string): string => (address === '::' ? address : '0.0.0.0')
+
+const end = ({ address, port }: { readonly address: string; readonly port: number | '*' }): string =>
+  `${address}:${port}`.padEnd(23)
+
+const MIDDLE: Readonly<Record<string, string>> = { l: 'only servers', a: 'servers and established' }
+
+export function netstat(host: NodeHost, argv: readonly string[]): Finished {
+  const read = readArguments(argv, { flags: 'raltuwxenWp' })
+  if (typeof read === 'string')
+    return busyboxUsage('netstat', '[-ral] [-tuwx] [-enWp]', read.split('\n')[0]!.replace('netstat: ', ''))
+  const { flags } = read
+  if (flags.has('r')) return { out: routingTable(host, flags.has('n'), ['  MSS Window  irtt', '    0 0          0']) }
+  const which = flags.has('a') ? 'a' : flags.has('l') ? 'l' : ''
+  const title = `Active Internet connections (${MIDDLE[which] ?? 'w/o servers'})\n`
+  const owner = flags.has('p') ? 'PID/NodeProgram name    ' : ''
+  const head = `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${owner}\n`
+  const isTcp = flags.has('t') || !['u', 'w', 'x'].some((letter) => flags.has(letter))
+  const rows = (which && isTcp ? listenersIn(host) : []).map(
+    (one) =>
+      `tcp        0      0 ${end(one)} ${end({ address: anybody(one.address), port: '*' })} LISTEN      ${flags.has('p') ? one.owner : ''}\n`,
+  )
+  return { out: title + head + rows.join('') }
+}
+
+/** Addresses end and ports begin at the colon. */
+const socketText = (address: string, port: string, width: number): string =>
+  `${address.padStart(width)}:${port.padEnd(5)}`
+
+export function ss(host: NodeHost, argv: readonly string[]): Finished {
+  const read = readArguments(argv, { flags: 'taulnpeimos46Hr' })
+  if (typeof read === 'string') return { err: `${read.split('\n')[0]}\n`, code: 255 }
+  const { flags } = read
+  const showsType = !flags.has('t') || flags.has('u')
+  const type = (text: string) => (showsType ? `${text.padEnd(5)} ` : '')
+  const listeners = flags.has('l') || flags.has('a') ? listenersIn(host) : []
+  const rows = (flags.has('t') || !flags.has('u') ? listeners : []).map(({ address, port, owner }) => {
+    const shown = (text: string) => (text === '::' ? '[::]' : text)
+    const [pid, name] = owner.split('/')
+    const users = flags.has('p') && name ? `users:(("${name}",pid=${pid},fd=6))` : ''
+    return `${type('tcp')}LISTEN 0      511    ${socketText(shown(address), String(port), 13)} ${socketText(shown(anybody(address)), '*', 12)} ${users}\n`
+  })
+  return {
+    out: `${type('Netid')}State  Recv-Q Send-Q Local Address:Port  Peer Address:Port  Process\n${rows.join('')}`,
+  }
+}

@@ -1,0 +1,347 @@
+/**
+ * `apt-get install` and `apk add` in a container: how a tool comes into one that lacks it, until the container is made anew. Mirrors are near, but a
+ * Pod that cannot ask for a name does not find them.
+ *
+ * Upstream: apt 2.6, apk-tools 2.14
+ * Left out: what is in packages other than tools for looking around (who installs them is told), what they depend on, removing them. Ubuntu has
+ * the versions of Debian.
+ */
+
+import {
+  absolutePath,
+  type Command,
+  type CommandHost,
+  type CommandOutput,
+  isFileFailure,
+} from '../../../shell/command.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
+import type { NodeHost } from '../node-host.ts'
+
+/** What is printed one after the other, each piece so much later than the last. */
+type Piece = readonly [after: Millis, say: () => CommandOutput]
+
+const inTurn =
+  (pieces: (command: CommandHost, host: NodeHost) => readonly Piece[]) =>
+  (host: NodeHost): Command<number> => ({
+    run: (at = 0, input, command) => {
+      if (input.type === 'signal') return [at, { exit: 130 }]
+      const all = pieces(command, host)
+      const output = all[at]![1]()
+      const next = all[at + 1]
+      return next ? [at + 1, { ...output, wakeAt: command.now() + next[0] }] : [at, { exit: 0, ...output }]
+    },
+  })
+
+const says =
+  (output: CommandOutput): Piece[1] =>
+  () =>
+    output
+
+interface Package {
+  readonly version: string
+  readonly bytes: number
+  /** Once it is unpacked. */
+  readonly kilobytes: number
+  readonly programs: readonly string[]
+}
+
+type Packages = Readonly<Record<string, Package>>
+
+const packed = (version: string, bytes: number, kilobytes: number, ...programs: readonly string[]): Package => ({
+  version,
+  bytes,
+  kilobytes,
+  programs,
+})
+
+/** Those that are asked for and exist, or else the first that does not. */
+const chosen = (packages: Packages, names: readonly string[]) => ({
+  found: names.flatMap((name) => (Object.hasOwn(packages, name) ? [[name, packages[name]!] as const] : [])),
+  missing: names.filter((name) => !Object.hasOwn(packages, name)),
+})
+
+/** Whether somebody answers who is asked for the mirror's name. */
+function isOnline({ ask, files }: NodeHost, mirror: string): boolean {
+  const text = files().read('/etc/resolv.conf')
+  const [, nameserver] = /^nameserver (\S+)/m.exec(typeof text === 'string' ? text : '') ?? []
+  return nameserver !== undefined && ask?.(nameserver, { name: `${mirror}.`, type: 'A' }) !== undefined
+}
+
+/** Why nothing can be written where programs lie. */
+function obstacle({ files }: CommandHost): string | undefined {
+  const place = '/bin/.new'
+  const failed = files.write(place, '')
+  if (!failed) files.remove(place)
+  return failed?.failure
+}
+
+function unpack({ files }: CommandHost, { programs }: Package): void {
+  for (const name of programs) {
+    const path = absolutePath('/bin', name)
+    if (files.stat(path)) continue
+    files.write(path, '')
+    files.chmod?.(path, 0o755)
+  }
+}
+
+const namesIn = (argv: readonly string[]): readonly string[] => argv.slice(2).filter((word) => !word.startsWith('-'))
+
+// ---- Debian ----
+
+const DEBIAN: Packages = {
+  'bind9-dnsutils': packed('1:9.18.49-1~deb12u3', 158_488, 501, 'dig', 'nslookup'),
+  'ca-certificates': packed('20230311+deb12u1', 155_448, 387),
+  curl: packed('7.88.1-10+deb12u15', 315_764, 489, 'curl'),
+  dnsutils: packed('1:9.18.49-1~deb12u3', 14_224, 26, 'dig', 'nslookup'),
+  iproute2: packed('6.1.0-3', 1_045_828, 3516, 'bridge', 'ip', 'ss'),
+  'iputils-ping': packed('3:20221126-1+deb12u1', 47_172, 121, 'ping'),
+  jq: packed('1.6-2.1+deb12u3', 64_432, 111, 'jq'),
+  less: packed('590-2.1~deb12u2', 132_044, 313, 'less'),
+  lsof: packed('4.95.0-1', 318_220, 481, 'lsof'),
+  nano: packed('7.2-1+deb12u1', 689_832, 2871, 'nano'),
+  'net-tools': packed('2.10-0.1+deb12u2', 243_404, 978, 'arp', 'ifconfig', 'netstat', 'route'),
+  'netcat-openbsd': packed('1.219-1', 41_520, 108, 'nc'),
+  procps: packed('2:4.0.2-3', 708_712, 2091, 'free', 'kill', 'pgrep', 'pidof', 'pkill', 'ps', 'top', 'uptime', 'watch'),
+  python3: packed('3.11.2-1+b1', 26_308, 82, 'python3'),
+  strace: packed('6.1-0.1', 1_240_176, 2509, 'strace'),
+  tcpdump: packed('4.99.3-1', 466_928, 1341, 'tcpdump'),
+  telnet: packed('0.17+2.4-2+deb12u3', 41_896, 54, 'telnet'),
+  traceroute: packed('1:2.1.2-1', 51_456, 155, 'traceroute'),
+  vim: packed('2:9.0.1378-2+deb12u2', 1_567_000, 3738, 'vi', 'vim'),
+  wget: packed('1.21.3-1+deb12u1', 937_340, 3521, 'wget'),
+}
+
+/** They are there as well, and nothing is in them here. */
+const EMPTY =
+  'amqp-tools apache2 apache2-utils apt-transport-https apt-utils bash-completion build-essential bzip2 cmake cron default-jdk default-jre default-mysql-client dumb-init ffmpeg file fio g++ gcc gettext git gnupg gnupg2 gpg haproxy htop imagemagick iotop iperf iperf3 iptables libffi-dev libpq-dev libssl-dev libxml2-dev locales locales-all lsb-release make man-db mariadb-client maven mysql-client nginx nmap nodejs npm openjdk-17-jdk openjdk-17-jre openjdk-21-jdk openssh-client openssh-server openssl php php-cli php-fpm pkg-config postgresql-client python-is-python3 python3-dev python3-pip python3-venv redis-tools rsync ruby screen siege software-properties-common sqlite3 stress stress-ng sudo supervisor sysstat tini tmux tree tzdata unzip wrk xz-utils zip zlib1g-dev'
+
+const EMPTY_PACKAGE = packed('1.0-1', 250_000, 900)
+
+const AVAILABLE: Packages = {
+  ...Object.fromEntries(EMPTY.split(' ').map((name) => [name, EMPTY_PACKAGE])),
+  ...DEBIAN,
+}
+
+type Suite = readonly [folder: string, suite: string, size: string, packages: string]
+
+interface Mirror {
+  readonly host: string
+  readonly fetched: string
+  readonly suites: readonly Suite[]
+}
+
+const OF_DEBIAN: Mirror = {
+  host: 'deb.debian.org',
+  fetched: '9346 kB in 1s (7127 kB/s)',
+  suites: [
+    ['debian', 'bookworm', '151 kB', '8791 kB'],
+    ['debian', 'bookworm-updates', '55.4 kB', '6924 B'],
+    ['debian-security', 'bookworm-security', '48.0 kB', '294 kB'],
+  ],
+}
+
+const OF_UBUNTU: Mirror = {
+  host: 'archive.ubuntu.com',
+  fetched: '4.6 MB in 1s (3811 kB/s)',
+  suites: [
+    ['ubuntu', 'noble', '256 kB', '1808 kB'],
+    ['ubuntu', 'noble-updates', '126 kB', '1690 kB'],
+    ['ubuntu', 'noble-security', '126 kB', '650 kB'],
+  ],
+}
+
+function mirrorFor({ files }: CommandHost): Mirror {
+  const release = files.read('/etc/os-release')
+  return typeof release === 'string' && release.includes('\nID=ubuntu\n') ? OF_UBUNTU : OF_DEBIAN
+}
+
+/** Where apt keeps what there is to install: images come without it. */
+const LISTS = '/var/lib/apt/lists/packages'
+
+/** What is done is only said to a person. */
+const steps = ({ isAtTerminal }: NodeHost, ...names: readonly string[]): string =>
+  names.map((name) => `${name}...${isAtTerminal ? ' Done' : ''}\n`).join('')
+
+function offline(host: NodeHost, { host: mirror, suites }: Mirror): readonly Piece[] {
+  const why = `Temporary failure resolving '${mirror}'`
+  const place = (folder: string, suite: string) => `http://${mirror}/${folder} ${suite} InRelease\n`
+  const ignored = suites.map(([folder, suite], i) => `Ign:${i + 1} ${place(folder, suite)}`).join('')
+  const failed = suites.map(([folder, suite], i) => `Err:${i + 1} ${place(folder, suite)}  ${why}\n`).join('')
+  const warned = suites
+    .map(([folder, suite]) => `W: Failed to fetch http://${mirror}/${folder}/dists/${suite}/InRelease  ${why}\n`)
+    .join('')
+  const last = 'W: Some index files failed to download. They have been ignored, or old ones used instead.\n'
+  return [
+    [0, says({ stdout: ignored })],
+    [seconds(1), says({ stdout: ignored })],
+    [seconds(2), says({ stdout: ignored })],
+    [seconds(4), says({ stdout: failed + steps(host, 'Reading package lists') })],
+    [0, says({ stderr: warned + last })],
+  ]
+}
+
+function updated(command: CommandHost, host: NodeHost, mirror: Mirror): readonly Piece[] {
+  const lines = mirror.suites.flatMap(
+    ([folder, suite, size]) => `http://${mirror.host}/${folder} ${suite} InRelease [${size}]`,
+  )
+  const lists = mirror.suites.flatMap(
+    ([folder, suite, , size]) => `http://${mirror.host}/${folder} ${suite}/main amd64 Packages [${size}]`,
+  )
+  const keep = (): CommandOutput => {
+    for (const path of ['/var/lib', '/var/lib/apt', '/var/lib/apt/lists']) command.files.makeDirectory(path)
+    command.files.write(LISTS, '')
+    return { stdout: `Fetched ${mirror.fetched}\n${steps(host, 'Reading package lists')}` }
+  }
+  const fetched = [...lines, ...lists].map((line, at) => `Get:${at + 1} ${line}\n`).join('')
+  return [
+    [0, says({ stdout: fetched })],
+    [seconds(1), keep],
+  ]
+}
+
+/** `52.5 kB`, as apt rounds. */
+function sizeText(bytes: number): string {
+  const [amount, unit] = bytes >= 10_000_000 ? [bytes / 1e6, 'MB'] : [bytes / 1000, 'kB']
+  return `${amount < 100 ? amount.toFixed(1) : Math.round(amount)} ${unit}`
+}
+
+const DATABASE = '(Reading database ... 7590 files and directories currently installed.)\n'
+
+function emptyNote(found: readonly (readonly [name: string, one: Package])[]): CommandOutput {
+  const names = found.filter(([, one]) => one === EMPTY_PACKAGE).map(([name]) => name)
+  return names.length === 0 ? {} : { stderr: `kubefold does not model what is in ${names.join(', ')}\n` }
+}
+
+function debianInstalled(command: CommandHost, host: NodeHost, names: readonly string[]): readonly Piece[] {
+  const read = steps(host, 'Reading package lists', 'Building dependency tree', 'Reading state information')
+  const { found, missing } = chosen(isFileFailure(command.files.read(LISTS)) ? {} : AVAILABLE, names)
+  if (missing.length > 0) {
+    const stderr = missing.map((name) => `E: Unable to locate package ${name}\n`).join('')
+    return [[0, says({ stdout: read, stderr, exit: 100 })]]
+  }
+  const mirror = mirrorFor(command)
+  const [folder, suite] = mirror.suites[0]!
+  const bytes = sizeText(found.reduce((sum, [, one]) => sum + one.bytes, 0))
+  const space = sizeText(found.reduce((sum, [, one]) => sum + one.kilobytes * 1024, 0))
+  const told = `The following NEW packages will be installed:
+  ${found.map(([name]) => name).join(' ')}
+0 upgraded, ${found.length} newly installed, 0 to remove and 0 not upgraded.
+Need to get ${bytes} of archives.
+After this operation, ${space} of additional disk space will be used.
+`
+  const fetched = found.map(([name, { version, bytes: size }], at) => {
+    const place = `http://${mirror.host}/${folder} ${suite}/main`
+    return `Get:${at + 1} ${place} amd64 ${name} amd64 ${version} [${sizeText(size)}]\n`
+  })
+  const unpackAll = (): CommandOutput => {
+    for (const [, one] of found) unpack(command, one)
+    const unpacked = found.map(([name, { version }]) => {
+      const file = `${name}_${version.replace(':', '%3a')}_amd64.deb`
+      return `Selecting previously unselected package ${name}.\nPreparing to unpack .../${file} ...\nUnpacking ${name} (${version}) ...\n`
+    })
+    const ready = found.map(([name, { version }]) => `Setting up ${name} (${version}) ...\n`)
+    return { stdout: DATABASE + unpacked.join('') + ready.join(''), ...emptyNote(found) }
+  }
+  return [
+    [0, says({ stdout: read + told })],
+    [seconds(1), says({ stdout: `${fetched.join('')}Fetched ${bytes} in 1s (${bytes}/s)\n` })],
+    [seconds(1), unpackAll],
+  ]
+}
+
+const LOCK = '/var/lib/dpkg/lock-frontend'
+
+const locked = (why: string): string =>
+  why === 'Permission denied'
+    ? `E: Could not open lock file ${LOCK} - open (13: ${why})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), are you root?\n`
+    : `E: Could not open lock file ${LOCK} - open (30: ${why})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), is another process using it?\n`
+
+/** `-qq` keeps everything to itself but what goes wrong. */
+const quietly = (pieces: readonly Piece[], { argv }: CommandHost): readonly Piece[] =>
+  argv.includes('-qq') ? pieces.map(([after, say]) => [after, () => ({ ...say(), stdout: '' })]) : pieces
+
+export const apt = inTurn((command, host) => quietly(aptPieces(command, host), command))
+
+function aptPieces(command: CommandHost, host: NodeHost): readonly Piece[] {
+  const [verb, ...names] = command.argv.slice(1).filter((word) => !word.startsWith('-'))
+  if (verb !== 'update' && (verb !== 'install' || names.length === 0))
+    return [[0, says({ stderr: `${command.argv[0]}: kubefold models only "update" and "install"\n`, exit: 100 })]]
+  const why = obstacle(command)
+  if (why) return [[0, says({ stderr: locked(why), exit: 100 })]]
+  if (verb === 'install') return debianInstalled(command, host, names)
+  const mirror = mirrorFor(command)
+  return isOnline(host, mirror.host) ? updated(command, host, mirror) : offline(host, mirror)
+}
+
+// ---- Alpine ----
+
+const ALPINE: Packages = {
+  bash: packed('5.2.37-r0', 0, 1300, 'bash'),
+  'bind-tools': packed('9.20.13-r0', 0, 9500, 'dig', 'nslookup'),
+  'busybox-extras': packed('1.37.0-r19', 0, 160, 'telnet'),
+  curl: packed('8.14.1-r2', 0, 5300, 'curl'),
+  iproute2: packed('6.15.0-r0', 0, 2100, 'bridge', 'ip', 'ss'),
+  iputils: packed('20240905-r0', 0, 300, 'ping'),
+  jq: packed('1.8.1-r0', 0, 1000, 'jq'),
+  'netcat-openbsd': packed('1.229.1-r0', 0, 70, 'nc'),
+  procps: packed('4.0.4-r3', 0, 900, 'free', 'ps', 'top', 'watch'),
+}
+
+const ALPINE_MIRROR = 'dl-cdn.alpinelinux.org'
+const INDEX = `https://${ALPINE_MIRROR}/alpine/v3.22`
+
+const NAMING_GIVES_UP: Millis = seconds(5)
+
+const PARTS = ['main', 'community']
+
+const asking = (part: string): CommandOutput => ({ stdout: `fetch ${INDEX}/${part}/x86_64/APKINDEX.tar.gz\n` })
+
+function unfetched(argv: readonly string[]): readonly Piece[] {
+  const doing = argv.includes('--no-cache') ? 'fetching' : 'updating and opening'
+  return PARTS.flatMap((part): readonly Piece[] => [
+    [0, says(asking(part))],
+    [NAMING_GIVES_UP, says({ stderr: `WARNING: ${doing} ${INDEX}/${part}: temporary error (try again later)\n` })],
+  ])
+}
+
+const noSuchPackage = (name: string): string => `  ${name} (no such package):\n    required by: world[${name}]\n`
+
+const COUNT_AT_FIRST = 16
+const MEBIBYTES_AT_FIRST = 8
+
+function alpineInstalled(command: CommandHost, names: readonly string[], packages: Packages): readonly Piece[] {
+  const { found, missing } = chosen(packages, names)
+  if (missing.length > 0) {
+    const problem = `ERROR: unable to select packages:\n${missing.map(noSuchPackage).join('')}`
+    return [[0, says({ stderr: problem, exit: missing.length })]]
+  }
+  const kilobytes = found.reduce((sum, [, one]) => sum + one.kilobytes, 0)
+  const install = (): CommandOutput => {
+    for (const [, one] of found) unpack(command, one)
+    const told = found.map(([name, { version }], at) => `(${at + 1}/${found.length}) Installing ${name} (${version})\n`)
+    const size = MEBIBYTES_AT_FIRST + Math.round(kilobytes / 1024)
+    return {
+      stdout: `${told.join('')}Executing busybox-1.37.0-r19.trigger\nOK: ${size} MiB in ${COUNT_AT_FIRST + found.length} packages\n`,
+    }
+  }
+  return [[seconds(1), install]]
+}
+
+const DATABASE_FAILS = (why: string): string =>
+  `ERROR: Unable to lock database: ${why}\nERROR: Failed to open apk database: ${why}\n`
+
+export const apk = inTurn((command, host) => {
+  const { argv } = command
+  const names = namesIn(argv)
+  if (argv[1] !== 'update' && (argv[1] !== 'add' || names.length === 0))
+    return [[0, says({ stderr: 'apk: kubefold models only "add" and "update"\n', exit: 1 })]]
+  const why = obstacle(command)
+  if (why) return [[0, says({ stderr: DATABASE_FAILS(why), exit: 99 })]]
+  const online = isOnline(host, ALPINE_MIRROR)
+  const asked = online ? PARTS.map((part): Piece => [0, says(asking(part))]) : unfetched(argv)
+  if (argv[1] === 'add') return [...asked, ...alpineInstalled(command, names, online ? ALPINE : {})]
+  const told = online
+    ? `v3.22.1-200-g3b6aa9ab [${INDEX}/main]\nv3.22.1-201-gb1d9b1f2 [${INDEX}/community]\nOK: 26328 distinct packages available\n`
+    : '2 unavailable, 0 stale; 16 distinct packages available\n'
+  return [...asked, [0, says({ stdout: told, exit: online ? 0 : 2 })]]
+})

@@ -1,0 +1,66 @@
+/**
+ * What guides have one do on a machine before Kubernetes comes: turn swap off, load modules of the kernel, keep the keys of repositories. All of it
+ * is done already here, and the commands answer as they do then.
+ *
+ * Upstream: kmod 30, util-linux 2.38, gnupg 2.2, lsb-release 12
+ * Left out: what else these commands can do.
+ */
+
+import type { CommandHost, Finished } from '../../../shell/command.ts'
+import { KERNEL_VERSION } from '../../slice.ts'
+import type { NodeHost } from '../node-host.ts'
+
+const MODULES: readonly (readonly [name: string, bytes: number, usedBy: string])[] = [
+  ['vxlan', 155_648, '0'],
+  ['br_netfilter', 36_864, '0'],
+  ['bridge', 389_120, '1 br_netfilter'],
+  ['overlay', 217_088, '8'],
+  ['nf_conntrack', 204_800, '2 nf_nat,xt_conntrack'],
+]
+
+/** They can be loaded as well. */
+const OTHERS = ['ip_vs', 'ip_vs_rr', 'ip_vs_sh', 'ip_vs_wrr', 'nf_nat', 'rbd', 'xt_conntrack']
+
+export const lsmod = (): Finished => {
+  const rows = MODULES.map(([name, bytes, usedBy]) => `${name.padEnd(20)} ${String(bytes).padStart(7)}  ${usedBy}\n`)
+  return { out: `Module                  Size  Used by\n${rows.join('')}` }
+}
+
+export function modprobe(argv: readonly string[]): Finished {
+  const unknown = argv
+    .slice(1)
+    .find((word) => !word.startsWith('-') && !OTHERS.includes(word) && !MODULES.some(([name]) => name === word))
+  if (unknown === undefined) return {}
+  return {
+    err: `modprobe: FATAL: Module ${unknown} not found in directory /lib/modules/${KERNEL_VERSION}\n`,
+    code: 1,
+  }
+}
+
+/** There is no swap to be shown. */
+export const swapon = ([, ...words]: readonly string[]): Finished =>
+  words.every((word) => /^(-[as]|--(all|show|summary))$/.test(word))
+    ? {}
+    : { err: 'swapon: kubefold does not model swap\n', code: 1 }
+
+/** `sudo su -`: root stays who he is. */
+export const su = ({ user }: NodeHost, [, ...words]: readonly string[]): Finished =>
+  user.uid === 0 && words.every((word) => /^(-l?|--login|root)$/.test(word))
+    ? {}
+    : { err: 'su: kubefold does not model becoming another user, or running a command as one\n', code: 1 }
+
+/** Guides ask for the name of the release, to write it into the address of a repository. */
+export const lsbRelease = ([, ...flags]: readonly string[]): Finished =>
+  /^-(cs|sc)$|^-c -s$|^-s -c$/.test(flags.join(' '))
+    ? { out: 'bookworm\n' }
+    : { err: 'lsb_release: kubefold models only "lsb_release -cs"; see /etc/os-release\n', code: 2 }
+
+/** `gpg --dearmor -o FILE`: the key is not looked at by anybody. */
+export function gpg({ argv, files }: CommandHost): Finished {
+  if (!argv.includes('--dearmor')) return { err: 'gpg: kubefold models only "gpg --dearmor"\n', code: 2 }
+  const at = argv.findIndex((word) => word === '-o' || word === '--output')
+  if (at < 0) return { out: 'kubefold\n' }
+  const path = argv[at + 1] ?? ''
+  const failed = files.write(path, 'kubefold\n')
+  return failed ? { err: `gpg: can't create '${path}': ${failed.failure}\n`, code: 2 } : {}
+}

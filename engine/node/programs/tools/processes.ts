@@ -1,0 +1,301 @@
+/**
+ * What runs here, and on how large a machine: `ps`, `top`, `free`, `uptime`, `nproc`. A container sees its own processes only, but the
+ * processors and the memory of the whole machine, whatever its limits are.
+ *
+ * Upstream: busybox 1.36
+ * Left out: processes that a program starts itself, except nginx's workers; time that processes have used.
+ */
+
+import { userName } from '../../../images/accounts.ts'
+import { baseName, type FileTree } from '../../../images/file-tree.ts'
+import type { SignalName } from '../../../images/program.ts'
+import type { Command, Finished } from '../../../shell/command.ts'
+import { readArguments } from '../../../shell/commands/arguments.ts'
+import { dateText } from '../../../shell/commands/time.ts'
+import { isRegular } from '../../../shell/pattern.ts'
+import { sortedValues } from '../../../std/sorted.ts'
+import { hours, type Millis, minutes, seconds } from '../../../std/time.ts'
+import { containerNamed } from '../../kubelet/container-kind.ts'
+import type { PodRecord } from '../../kubelet/pod-record.ts'
+import { contextOf, treeOf } from '../../kubelet/process-context.ts'
+import { recordsIn } from '../../kubelet/resting-pod.ts'
+import type { Process } from '../../runtime/process.ts'
+import { containerById, processById } from '../../runtime/runtime.ts'
+import type { Machine } from '../../slice.ts'
+import { after } from '../../turn.ts'
+import type { NodeHost } from '../node-host.ts'
+import { busyboxUsage, isBusybox } from './kernel-view.ts'
+import { listProcesses } from './procps.ts'
+
+export interface Row {
+  readonly pid: number
+  /** Of the process in the world, if it is one. */
+  readonly id?: string
+  readonly user: string
+  readonly name: string
+  readonly command: string
+}
+
+type Seen = Omit<Row, 'pid'>
+
+const seen = (user: string, argv: readonly string[], id?: string): Seen => ({
+  user,
+  name: baseName(argv[0] ?? ''),
+  command: argv.join(' '),
+  ...(id !== undefined && { id }),
+})
+
+/** nginx names its processes by what they do, and has a worker for each processor. */
+function nginx({ id }: Process, { capacity }: Machine): readonly Seen[] {
+  const worker: Seen = { user: 'nginx', name: 'nginx', command: 'nginx: worker process' }
+  const master = { id, user: 'root', name: 'nginx', command: 'nginx: master process nginx -g daemon off;' }
+  return [master, ...Array.from({ length: processorsOf(capacity) }, () => worker)]
+}
+
+/** What a script starts and waits for. */
+const STARTED: readonly (readonly [script: string, argv: readonly string[]])[] = [
+  ['start-zookeeper', ['java', 'org.apache.zookeeper.server.quorum.QuorumPeerMain', '/opt/zookeeper/conf/zoo.cfg']],
+]
+
+function processesOf(record: PodRecord, machine: Machine, accept: (container: string) => boolean): readonly Seen[] {
+  return record.processes.flatMap((running) => {
+    const container = containerById(record.runtime, running.container)
+    if (container?.state !== 'running' || running.exiting !== undefined || !accept(container.name)) return []
+    if (running.program.startsWith('nginx')) return nginx(running, machine)
+    const own = seen(userName(container.uid), running.argv, running.id)
+    const child = STARTED.find(([script]) => own.command.includes(script))?.[1]
+    return child ? [own, seen(own.user, child, running.id)] : [own]
+  })
+}
+
+/** What `hostPID` shows before any container: the machine's own daemons. */
+const DAEMONS = ['/sbin/init', '/usr/bin/containerd', '/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml']
+
+const PAUSE: Seen = { user: '65535', name: 'pause', command: '/pause' }
+
+/** Everything in the same space of processes: a container's own, a whole Pod's, or the whole machine's. */
+function visible(host: NodeHost): readonly Seen[] {
+  const { turn, pod: record, container } = host.kernel()
+  const { machine } = turn
+  const everything = (one: PodRecord) => [PAUSE, ...processesOf(one, machine, () => true)]
+  const { hostPID, shareProcessNamespace } = record.pod.spec
+  if (hostPID)
+    return [...DAEMONS.map((line) => seen('root', line.split(' '))), ...recordsIn(machine).flatMap(everything)]
+  if (shareProcessNamespace) return everything(record)
+  const { targetContainerName = container.name } = container as { readonly targetContainerName?: string }
+  const names = [targetContainerName, container.name]
+  return processesOf(record, machine, (name) => names.includes(name))
+}
+
+/** Starting a process in a container takes a few numbers. */
+const BETWEEN = 6
+
+export const processesIn = (host: NodeHost): readonly Row[] =>
+  visible(host).map((one, i) => ({ ...one, pid: 1 + i * BETWEEN }))
+
+/** What a process that is seen from here sees: the files of its container. Those that it started itself have no others. */
+export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefined {
+  const rows = processesIn(host)
+  const id = rows.slice(0, rows.findIndex((row) => row.pid === pid) + 1).findLast((row) => row.id)?.id
+  const { turn, pod } = host.kernel()
+  const owner = [pod, ...recordsIn(turn.machine)].find((record) => id && processById(record.processes, id))
+  const running = owner && containerById(owner.runtime, processById(owner.processes, id!)!.container)
+  return running && treeOf(contextOf(turn, owner, containerNamed(owner.pod, running.name)!, running))
+}
+
+const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh', 'busybox'])
+
+/** The processes, and the tool itself that a shell has just started. */
+function withTool(host: NodeHost, argv: readonly string[]): readonly Row[] {
+  const rows = processesIn(host)
+  const isAlone = !SHELLS.has(baseName(host.argv[0] ?? ''))
+  const pid = (rows.at(-1)?.pid ?? 0) + 1
+  return isAlone ? rows : [...rows, { pid, ...seen(userName(host.user.uid), argv) }]
+}
+
+const COLUMNS: Readonly<Record<string, readonly [title: string, value: (row: Row) => string]>> = {
+  pid: ['PID  ', ({ pid }) => String(pid).padStart(5)],
+  user: ['USER    ', ({ user }) => user.padEnd(8)],
+  time: ['TIME ', () => ' 0:00'],
+  comm: ['COMMAND', ({ name }) => name],
+  args: ['COMMAND', ({ command }) => command],
+}
+
+/** Options of the larger `ps` are taken and change nothing, as with busybox's. */
+export function ps(host: NodeHost, argv: readonly string[]): Finished {
+  const at = argv.indexOf('-o')
+  if (at < 0 && !isBusybox(host)) return listProcesses(host, withTool(host, argv), argv)
+  const asked = at < 0 ? ['pid', 'user', 'time', 'args'] : (argv[at + 1] ?? '').split(',')
+  const unknown = asked.find((name) => !COLUMNS[name])
+  if (unknown !== undefined)
+    return {
+      err: `ps: bad -o argument '${unknown}', supported arguments: ${Object.keys(COLUMNS).join(',')}\n`,
+      code: 1,
+    }
+  const columns = asked.map((name) => COLUMNS[name]!)
+  const lines = withTool(host, argv).map((row) => columns.map(([, value]) => value(row)))
+  return { out: [columns.map(([title]) => title), ...lines].map((texts) => `${texts.join(' ')}\n`).join('') }
+}
+
+/** With processes by a part of their names, or with `-f` of all their words. */
+const withMatching =
+  (act: (found: readonly Row[], host: NodeHost, argv: readonly string[]) => Finished) =>
+  (host: NodeHost, argv: readonly string[]): Finished => {
+    const flags = argv.filter((word) => word.startsWith('-')).join('')
+    const source = argv.slice(1).find((word) => !word.startsWith('-')) ?? ''
+    if (!isRegular(source)) return { err: `${argv[0]}: bad regex '${source}'\n`, code: 2 }
+    const pattern = new RegExp(flags.includes('x') ? `^(?:${source})$` : source)
+    const found = processesIn(host).filter(({ name, command }) => pattern.test(flags.includes('f') ? command : name))
+    return found.length > 0 ? act(found, host, argv) : { code: 1 }
+  }
+
+/** `pkill java`, `pkill -9 java` */
+export const pkill = withMatching((found, host, argv) => {
+  const signal = argv.some((word) => /^-(?:9|KILL|SIGKILL)$/.test(word)) ? 'SIGKILL' : 'SIGTERM'
+  for (const { pid } of found) signalProcess(host, pid, signal)
+  return {}
+})
+
+/** `-c` counts them, `-l` tells their names, `-a` all their words. */
+export function pgrep(host: NodeHost, argv: readonly string[]): Finished {
+  const has = (letter: string) => argv.some((word) => word.startsWith('-') && word.includes(letter))
+  const told = ({ pid, name, command }: Row) => `${pid}${has('a') ? ` ${command}` : has('l') ? ` ${name}` : ''}\n`
+  const found = withMatching((rows) => ({ out: has('c') ? `${rows.length}\n` : rows.map(told).join('') }))(host, argv)
+  return has('c') && found.code === 1 ? { out: '0\n', code: 1 } : found
+}
+
+/** A signal for the first process of a container. The kernel keeps one from ending its own first process. SIG0 only asks whether it is there. */
+export function signalProcess(host: NodeHost, pid: number, signal: SignalName | 'SIG0'): boolean {
+  const found = processesIn(host).find((row) => row.pid === pid)
+  if (!found) return false
+  if (signal === 'SIG0') return true
+  const { turn, pod } = host.kernel()
+  const isOutside = pod.pod.spec.hostPID === true
+  const owner = (isOutside ? recordsIn(turn.machine) : [pod]).find(({ processes }) =>
+    processes.some(({ id, container }) => id === found.id && container === id),
+  )
+  if (owner && (isOutside || signal !== 'SIGKILL'))
+    after(turn, 0, { type: 'process/killed', pod: owner.pod.metadata.uid, container: found.id!, signal })
+  return true
+}
+
+/** `pidof nginx`: their numbers. */
+export function pidof(host: NodeHost, argv: readonly string[]): Finished {
+  const wanted = argv.slice(1).filter((word) => !word.startsWith('-'))
+  const found = processesIn(host).filter(({ name }) => wanted.includes(name))
+  return found.length > 0 ? { out: `${found.map(({ pid }) => pid).join(' ')}\n` } : { code: 1 }
+}
+
+const processorsOf = ({ milliCpu }: Machine['capacity']): number => Math.max(1, Math.floor(milliCpu / 1000))
+
+export const nproc = (host: NodeHost): Finished => ({
+  out: `${processorsOf(host.kernel().turn.machine.capacity)}\n`,
+})
+
+interface Memory {
+  /** All in kibibytes. */
+  readonly total: number
+  readonly used: number
+  readonly cached: number
+  readonly free: number
+}
+
+const KIB = 1024
+const OF_THE_MACHINE = 612_000
+const OF_A_PROCESS = 4200
+
+/** The machine's own daemons, and what runs in containers; images that were read stay in the cache. */
+function memoryOf(machine: Machine): Memory {
+  const { capacity, images } = machine
+  const processes = recordsIn(machine).flatMap((record) => record.processes)
+  const inContainers = processes.reduce((sum, { memory }) => sum + memory / KIB + OF_A_PROCESS, 0)
+  const total = Math.floor(capacity.memoryBytes / KIB)
+  const used = Math.min(total, Math.round(OF_THE_MACHINE + inContainers))
+  const read = sortedValues(images).reduce((sum, { sizeBytes }) => sum + sizeBytes / KIB, 0)
+  const cached = Math.min(total - used, Math.round(read * 2.5))
+  return { total, used, cached, free: total - used - cached }
+}
+
+const SHARED = 3200
+
+const UNITS: Readonly<Record<string, number>> = { b: 1 / KIB, k: 1, m: KIB, g: KIB * KIB }
+
+/** `23.5G`, `564.2M`, `0` */
+export function humanSize(kibibytes: number): string {
+  if (kibibytes === 0) return '0'
+  const power = Math.min(3, Math.floor(Math.log2(kibibytes) / 10))
+  return `${(kibibytes / KIB ** power).toFixed(1)}${'KMGT'[power]}`
+}
+
+export function free(host: NodeHost, argv: readonly string[]): Finished {
+  const read = readArguments(argv, { flags: 'bkmgh' })
+  if (typeof read === 'string') return busyboxUsage('free', '[-bkmgh]')
+  const { total, used, cached, free: unused } = memoryOf(host.kernel().turn.machine)
+  const unit = [...read.flags].find((letter) => UNITS[letter]) ?? 'k'
+  const shown = (size: number) => (read.flags.has('h') ? humanSize(size) : String(Math.floor(size / UNITS[unit]!)))
+  const line = (title: string, sizes: readonly number[]) =>
+    `${title.padEnd(6)}${sizes.map((size, i) => shown(size).padStart(i === 0 ? 13 : 12)).join('')}\n`
+  const head = '              total        used        free      shared  buff/cache   available\n'
+  return { out: head + line('Mem:', [total, used, unused, SHARED, cached, total - used]) + line('Swap:', [0, 0, 0]) }
+}
+
+/** Over one, five and fifteen minutes. What works hard all the time keeps a processor busy. */
+function loads(host: NodeHost): readonly string[] {
+  const { machine } = host.kernel().turn
+  const busy = recordsIn(machine).flatMap(({ processes }) => processes.filter(({ program }) => program === 'stress'))
+  return [1, 5, 15].map((span) => {
+    const drawn = host.draw('load', machine.name, span, Math.floor(host.now() / minutes(span)))
+    return (busy.length + 0.05 + drawn * 0.25).toFixed(2)
+  })
+}
+
+function runningFor(time: Millis): string {
+  const days = Math.floor(time / hours(24))
+  const [left, rest] = [Math.floor(time / hours(1)) % 24, Math.floor(time / minutes(1)) % 60]
+  const shown = left > 0 ? `${String(left).padStart(2)}:${String(rest).padStart(2, '0')}` : `${rest} min`
+  return `${days > 0 ? `${days} day${days > 1 ? 's' : ''}, ` : ''}${shown}`
+}
+
+export function uptime(host: NodeHost): Finished {
+  const { kubelet } = host.kernel().turn.machine
+  const clock = dateText(host.now(), '%H:%M:%S')
+  const since = runningFor(host.now() - kubelet.startedAt)
+  return { out: ` ${clock} up ${since},  0 users,  load average: ${loads(host).join(', ')}\n` }
+}
+
+const SIZE_OF_BUSYBOX = 4400
+
+function topText(host: NodeHost, argv: readonly string[]): string {
+  const { used, cached, free: unused } = memoryOf(host.kernel().turn.machine)
+  const rows = withTool(host, argv)
+  const lines = rows.map(({ pid, user, command }, i) => {
+    const [state, parent] = i === rows.length - 1 ? ['R', 1] : ['S', 0]
+    const [number, above] = [String(pid).padStart(5), String(parent).padStart(6)]
+    return `${number}${above} ${user.padEnd(8)} ${state}  ${String(SIZE_OF_BUSYBOX).padStart(7)}  0.0   0  0.0 ${command}\n`
+  })
+  return [
+    `Mem: ${used + cached}K used, ${unused}K free, ${SHARED}K shrd, ${Math.round(cached / 20)}K buff, ${cached}K cached\n`,
+    'CPU:  1.2% usr  0.8% sys  0.0% nic 98.0% idle  0.0% io  0.0% irq  0.0% sirq\n',
+    `Load average: ${loads(host).join(' ')} 1/${180 + rows.length} ${rows.at(-1)!.pid}\n`,
+    '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n',
+    ...lines,
+  ].join('')
+}
+
+const WIPE = '\u001b[H\u001b[J'
+
+/** Again and again, until Ctrl-C; `-n 1` once. */
+export const top = (host: NodeHost): Command<number> => ({
+  run: (shown = 0, input, command) => {
+    if (input.type === 'signal') return [shown, { exit: 130 }]
+    const read = readArguments(command.argv, { flags: 'bmH', values: 'nd' })
+    if (typeof read === 'string') {
+      const { err } = busyboxUsage('top', '[-bmH] [-n COUNT] [-d SECONDS]')
+      return [shown, { stderr: err!, exit: 1 }]
+    }
+    const { flags, values } = read
+    const stdout = `${flags.has('b') ? '' : WIPE}${topText(host, command.argv)}\n`
+    if (shown + 1 >= Number(values.n ?? Number.POSITIVE_INFINITY)) return [shown, { stdout, exit: 0 }]
+    return [shown + 1, { stdout, wakeAt: command.now() + seconds(Number(values.d ?? 5)) }]
+  },
+})

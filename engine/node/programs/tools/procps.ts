@@ -1,0 +1,75 @@
+/**
+ * `ps` as distributions other than Alpine have it: how it lists depends on whether options have a dash.
+ *
+ * Upstream: procps-ng 4.0
+ * Left out: all options but those that choose one of its usual lists, and `-o`; the sizes are about those of small programs.
+ */
+
+import type { Finished } from '../../../shell/command.ts'
+import { dateText } from '../../../shell/commands/time.ts'
+import type { NodeHost } from '../node-host.ts'
+import type { Row } from './processes.ts'
+
+interface Line extends Row {
+  readonly parent: number
+  readonly terminal: string
+  readonly state: string
+  readonly started: string
+}
+
+interface List {
+  readonly title: string
+  readonly line: (line: Line) => string
+}
+
+const USUAL: List = {
+  title: '    PID TTY          TIME CMD',
+  line: ({ pid, terminal, name }) => `${String(pid).padStart(7)} ${terminal.padEnd(8)} 00:00:00 ${name}`,
+}
+
+const OF_BSD: List = {
+  title: '    PID TTY      STAT   TIME COMMAND',
+  line: ({ pid, terminal, state, command }) =>
+    `${String(pid).padStart(7)} ${terminal.padEnd(8)} ${state.padEnd(4)}   0:00 ${command}`,
+}
+
+const WITH_USERS: List = {
+  title: 'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND',
+  line: ({ user, pid, terminal, state, started, command }) =>
+    `${user.padEnd(8)} ${String(pid).padStart(7)}  0.0  0.0   4484  3520 ${terminal.padEnd(8)} ${state.padEnd(4)} ${started}   0:00 ${command}`,
+}
+
+const FULL: List = {
+  title: 'UID          PID    PPID  C STIME TTY          TIME CMD',
+  line: ({ user, pid, parent, started, terminal, command }) =>
+    `${user.padEnd(8)} ${String(pid).padStart(7)} ${String(parent).padStart(7)}  0 ${started} ${terminal.padEnd(8)} 00:00:00 ${command}`,
+}
+
+/** `aux`, `-ef`: a dash makes the difference. */
+function listFor([, options = '']: readonly string[]): List {
+  if (options.startsWith('-')) return options.includes('f') ? FULL : USUAL
+  if (options === '') return USUAL
+  return options.includes('u') ? WITH_USERS : OF_BSD
+}
+
+/** Without options only what runs at the same terminal is shown. */
+const isShown = (argv: readonly string[], { terminal }: Line): boolean =>
+  /[ax]|^-.*[eA]/.test(argv[1] ?? '') || terminal !== '?'
+
+/** The last one is `ps` itself; the shell that it was typed at stands before it. */
+function lineOf(host: NodeHost, rows: readonly Row[], at: number): Line {
+  const [isTool, isShell] = [at === rows.length - 1, host.isAtTerminal && at > 0 && at === rows.length - 2]
+  return {
+    ...rows[at]!,
+    started: dateText(host.kernel().running.startedAt, '%H:%M'),
+    parent: at === 0 || isShell ? 0 : isTool && host.isAtTerminal ? rows[at - 1]!.pid : 1,
+    terminal: host.isAtTerminal && (isTool || isShell) ? 'pts/0' : '?',
+    state: isTool ? 'R+' : at === 0 || isShell ? 'Ss' : 'S',
+  }
+}
+
+export function listProcesses(host: NodeHost, rows: readonly Row[], argv: readonly string[]): Finished {
+  const list = listFor(argv)
+  const lines = rows.map((_row, at) => lineOf(host, rows, at)).filter((line) => isShown(argv, line))
+  return { out: `${[list.title, ...lines.map(list.line)].join('\n')}\n` }
+}

@@ -1,0 +1,51 @@
+/**
+ * `telnet HOST PORT`: whether something listens there, and a few lines typed at it.
+ *
+ * Upstream: busybox 1.36
+ * Left out: the telnet protocol, its escape character, servers that speak neither HTTP nor wait for the first word.
+ */
+
+import { ERRNO, waitFor } from '../../../images/http-clients.ts'
+import { KNOCK, REQUEST_LINE, said } from '../../../images/name-lookup.ts'
+import { isFetchFailure } from '../../../images/program.ts'
+import type { Command } from '../../../shell/command.ts'
+import type { NodeHost } from '../node-host.ts'
+import { busyboxUsage } from './kernel-view.ts'
+
+interface Talking {
+  readonly typed: string
+  /** It has found out that nobody answers, and says so when the time has come. */
+  readonly problem?: string
+}
+
+const END = 'Connection closed by foreign host\n'
+
+/** A request over HTTP is complete with an empty line; words that are no request are refused at once. */
+const isComplete = (text: string): boolean => /\n\r?\n/.test(text) || !/^[A-Z]+ \S+( HTTP\/1\.[01])?\r?\n/.test(text)
+
+export const telnet = (host: NodeHost): Command<Talking | null> => ({
+  run: (state, input, { argv, now }) => {
+    const [name, port = '23'] = argv.slice(1).filter((word) => !word.startsWith('-'))
+    if (input.type === 'signal') return [null, { exit: 130 }]
+    if (name === undefined) {
+      const { err } = busyboxUsage('telnet', '[-a] [-l USER] HOST [PORT]')
+      return [null, { stderr: err!, exit: 1 }]
+    }
+    if (!state) {
+      const answer = host.fetch(name, Number(port), KNOCK)
+      if (!isFetchFailure(answer)) return [{ typed: '' }, { stdout: `Connected to ${name}\n`, reads: true }]
+      const [delay] = waitFor(answer, undefined)
+      const where = `can't connect to remote host (${answer.address ?? name})`
+      const problem = answer.error === 'no-such-host' ? `bad address '${name}'` : `${where}: ${ERRNO[answer.error]}`
+      return [{ typed: '', problem: `telnet: ${problem}\n` }, { wakeAt: now() + delay }]
+    }
+    if (state.problem) return [null, { stderr: state.problem, exit: 1 }]
+    const typed = state.typed + (input.type === 'input' ? input.text : '')
+    if (typed.includes('\n') && isComplete(typed)) {
+      const [, method = 'GET', path = '/'] = REQUEST_LINE.exec(typed) ?? []
+      const answer = host.fetch(name, Number(port), { ...KNOCK, method, path })
+      return [null, { stdout: isFetchFailure(answer) ? END : `${said(typed, answer, false)}${END}`, exit: 1 }]
+    }
+    return input.type === 'input' && input.end ? [null, { exit: 0 }] : [{ typed }, { reads: true }]
+  },
+})
