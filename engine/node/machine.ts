@@ -5,7 +5,7 @@
  * Upstream: pkg/kubelet/kubelet.go (syncLoop)
  */
 
-import type { AtClient, ClientFact, Component, Order } from '../client/component.ts'
+import type { AtClient, ClientFact, Component } from '../client/component.ts'
 import { part } from '../std/part.ts'
 import type { MachineFact } from './fact.ts'
 import { onProcessWoke, signalContainer } from './kubelet/container-process.ts'
@@ -15,12 +15,13 @@ import { onPodChange } from './kubelet/pod-changes.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { onDue, onRelisted, wake } from './kubelet/pod-worker.ts'
 import { onProbeDue } from './kubelet/probes.ts'
-import { onImagePulled, onPullFailed } from './kubelet/pull-image.ts'
+import { onImagePulled, onPullFailed } from './kubelet/pull-result.ts'
 import { onResizeRetried } from './kubelet/size.ts'
 import { onContainerStarted } from './kubelet/start-containers.ts'
 import { onGraceEnded } from './kubelet/stop-container.ts'
 import { mount, onSandboxCreated } from './kubelet/sync-pod.ts'
 import { statusAnswered, tellAgain } from './kubelet/tell-status.ts'
+import { newTurn } from './new-turn.ts'
 import { kubeletStarted, kubeletStopped, NODE_CREATED, nodeAnswered, onNodeChange, tellNode } from './node.ts'
 import { containerById } from './runtime/runtime.ts'
 import type { Machine } from './slice.ts'
@@ -164,7 +165,7 @@ function happen(turn: Turn, fact: MachineFact | ClientFact): void {
 }
 
 export const machine: Component<Machine, MachineFact> = (slice, fact, at: AtClient) => {
-  const turn: Turn = { machine: slice, at, orders: [] as Order<MachineFact>[] }
+  const turn = newTurn(slice, at)
   happen(turn, fact)
   return [turn.machine, turn.orders]
 }

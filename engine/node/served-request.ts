@@ -6,9 +6,11 @@ import { PERIOD, periodOf } from '../images/request-period.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
 import type { MachineFact } from './fact.ts'
-import { askPod, listenerOn } from './kubelet/local-request.ts'
+import { askPod } from './kubelet/container-process.ts'
+import { listenerOn } from './kubelet/local-request.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { recordIn } from './kubelet/resting-pod.ts'
+import { newTurn } from './new-turn.ts'
 import type { Answered } from './runtime/process.ts'
 import { withProcess } from './runtime/runtime.ts'
 import type { Machine } from './slice.ts'
@@ -38,7 +40,7 @@ export interface Served {
 }
 
 export function serveRequest(machine: Machine, pod: string, port: number, request: HttpRequest, at: AtMachine): Served {
-  const turn: Turn = { machine, at, orders: [] }
+  const turn = newTurn(machine, at)
   const record = recordOf(turn, pod)
   if (!record) return { machine, orders: [], answer: { error: 'refused' } }
   const answer = askAndCount(turn, record, port, request)

@@ -73,10 +73,22 @@ export interface AtMachine extends AtClient {
   readonly outside?: () => Outside
 }
 
+/**
+ * The entry points of a Pod's worker. The worker is a loop: it starts and stops containers, and their results resume it.
+ * The lower steps resume it through the turn, so that they do not import the steps that call them.
+ */
+export interface PodWorker {
+  /** Runs the step that belongs to the worker's phase. */
+  readonly run: (turn: Turn, record: PodRecord) => PodRecord
+  /** Continues the current step once no container is stopping. */
+  readonly goOnAfterStopping: (turn: Turn, record: PodRecord) => PodRecord
+}
+
 export interface Turn {
   machine: Machine
   readonly at: AtMachine
   readonly orders: Order<MachineFact>[]
+  readonly podWorker: PodWorker
 }
 
 export const recordOf = (turn: Turn, uid: string): PodRecord | undefined => recordIn(turn.machine, uid)

@@ -6,14 +6,16 @@
  * Left out: API servers see the newest state, even one whose etcd is a moment behind. A kubelet whose own API server falls silent still counts as
  * heard, as long as its machine has power.
  */
+
 import type { Pod } from '../../api/types.generated.ts'
 import { happenTo, isAnswering, listen, type Members, type Ordered, propose } from '../../etcd/raft/group.ts'
 import { restarted } from '../../etcd/raft/member.ts'
-import { wakeProbes } from '../../node/kubelet/probes.ts'
+import { wakeProbes } from '../../node/kubelet/probe-schedule.ts'
 import { recordIn } from '../../node/kubelet/resting-pod.ts'
 import { withOutput } from '../../node/log.ts'
+import { newTurn } from '../../node/new-turn.ts'
 import type { Machine } from '../../node/slice.ts'
-import { keepRecord, type Turn } from '../../node/turn.ts'
+import { keepRecord } from '../../node/turn.ts'
 import { getSorted, hasSorted, setSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { atMachine, obey as obeyMachine } from '../components.ts'
@@ -150,7 +152,7 @@ function wakeProber(world: World, name: string): World {
   const pod = machine.manifests?.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')
   const record = pod && recordIn(machine, pod.metadata.uid)
   if (!record) return world
-  const turn: Turn = { machine, at: atMachine({ world, turns: undefined, dialled: 0 }), orders: [] }
+  const turn = newTurn(machine, atMachine({ world, turns: undefined, dialled: 0 }))
   keepRecord(turn, wakeProbes(turn, record))
   return obeyMachine(withMachine(world, name, turn.machine), name, turn.orders)
 }

@@ -9,11 +9,13 @@
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Container, ContainerStatus } from '../../api/types.generated.ts'
 import type { FileTree } from '../../images/file-tree.ts'
+import type { FetchFailure } from '../../images/program.ts'
 import { type ProgramInput, type ProgramOutput, SIGNAL_NUMBERS, type SignalName } from '../../images/program.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { isAsked } from '../../images/web-server.ts'
 import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/own-names.ts'
 import { hexId } from '../../std/hex-id.ts'
+import type { HttpRequest } from '../../std/http.ts'
 import { isMissingPart } from '../../std/part.ts'
 import { forgetful } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
@@ -31,14 +33,13 @@ import {
   withProcess,
 } from '../runtime/runtime.ts'
 import { at, record as recordEvent, type Turn } from '../turn.ts'
-import { goOnAfterStopping } from './after-stopping.ts'
 import { makesSubPaths } from './container-files.ts'
 import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'
-import { answerFor } from './local-request.ts'
+import { type Answered, answerFor, listenerOn } from './local-request.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
 import { wake, willBeNoticed } from './pod-worker.ts'
-import { wakeProbes } from './probes.ts'
+import { wakeProbes } from './probe-schedule.ts'
 import {
   argumentsOf,
   type ContainerContext,
@@ -216,7 +217,7 @@ export function giveAsking(turn: Turn, record: PodRecord, id: string, input: Pro
       firstSaid += text
     },
     fetch: (name, port, request) => {
-      const [next, answer] = answerFor(turn, current, name, port, request)
+      const [next, answer] = answerFor(turn, current, name, port, request, askPod)
       current = next
       return answer
     },
@@ -385,7 +386,7 @@ export function containerExited(
     stopping: withEntry(record.stopping, container.id, undefined),
   }
   const noticed = willBeNoticed(turn, buried)
-  return record.stopping[container.id] ? goOnAfterStopping(turn, noticed) : noticed
+  return record.stopping[container.id] ? turn.podWorker.goOnAfterStopping(turn, noticed) : noticed
 }
 
 /** Another process in a running container: a probe, a hook, a session. */
@@ -405,4 +406,14 @@ export function execute(
   const instance = processOf(context, argv, id, purpose)
   const begun = { ...record, processes: withProcess(record.processes, instance) }
   return give(turn, begun, id, { type: 'start' })
+}
+
+const REFUSED: FetchFailure = { error: 'refused' }
+
+/** Asks whoever serves this port in the pod. */
+export function askPod(turn: Turn, record: PodRecord, port: number, request: HttpRequest): Answered {
+  const server = listenerOn(record, port)
+  if (!server) return { record, answer: REFUSED, steady: true }
+  const given = giveAsking(turn, record, server.id, { type: 'http', port, request })
+  return { record: given.record, answer: given.output.response ?? REFUSED, steady: given.steady }
 }

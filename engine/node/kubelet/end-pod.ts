@@ -12,7 +12,6 @@ import { removePod } from '../network/host-local.ts'
 import { readySandbox } from '../runtime/runtime.ts'
 import { after, around, type Turn } from '../turn.ts'
 import { hold } from './admission.ts'
-import { goOnAfterStopping } from './after-stopping.ts'
 import { initContainersOf } from './container-kind.ts'
 import { evictedIfLate } from './deadline.ts'
 import { seldom } from './late.ts'
@@ -35,7 +34,7 @@ export function killEverything(turn: Turn, record: PodRecord, during: 'sync' | '
   const waiting = withWorker(record, { step: { is: 'ending', during } })
   const running = record.runtime.containers.filter(({ state }) => state === 'running')
   const kills = running.map((container) => ({ container, message: `Stopping container ${container.name}` }))
-  return kills.length === 0 ? goOnAfterStopping(turn, waiting) : stopContainers(turn, waiting, kills)
+  return kills.length === 0 ? turn.podWorker.goOnAfterStopping(turn, waiting) : stopContainers(turn, waiting, kills)
 }
 
 export function stopSandbox(turn: Turn, record: PodRecord): PodRecord {

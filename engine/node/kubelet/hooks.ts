@@ -12,8 +12,7 @@ import { type ContainerRecord, readySandbox, withoutProcess } from '../runtime/r
 import { after, type Turn } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
 import { portNumber } from './container-ports.ts'
-import { execute } from './container-process.ts'
-import { askPod } from './local-request.ts'
+import { askPod, execute } from './container-process.ts'
 
 import type { PodRecord } from './pod-record.ts'
 

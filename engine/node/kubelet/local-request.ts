@@ -7,7 +7,6 @@ import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { isStandIn, type Process } from '../runtime/process.ts'
 import { containerById, readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
-import { giveAsking } from './container-process.ts'
 import type { PodRecord } from './pod-record.ts'
 
 /** The process of a pod that serves a port. A modelled server takes precedence over a stand-in. */
@@ -28,16 +27,6 @@ export interface Answered {
   readonly steady: boolean
 }
 
-const REFUSED: FetchFailure = { error: 'refused' }
-
-/** Asks whoever serves this port in the pod. */
-export function askPod(turn: Turn, record: PodRecord, port: number, request: HttpRequest): Answered {
-  const server = listenerOn(record, port)
-  if (!server) return { record, answer: REFUSED, steady: true }
-  const given = giveAsking(turn, record, server.id, { type: 'http', port, request })
-  return { record: given.record, answer: given.output.response ?? REFUSED, steady: given.steady }
-}
-
 const isLocal = (record: PodRecord, host: string): boolean =>
   host === 'localhost' || host.startsWith('127.') || host === readySandbox(record.runtime)?.ip
 
@@ -48,6 +37,7 @@ export function answerFor(
   host: string,
   port: number,
   request: HttpRequest,
+  askPod: (turn: Turn, record: PodRecord, port: number, request: HttpRequest) => Answered,
 ): readonly [PodRecord, HttpResponse | FetchFailure] {
   const isElsewhere = record.pod.spec.hostNetwork && !listenerOn(record, port)
   if (isLocal(record, host) && !isElsewhere) {

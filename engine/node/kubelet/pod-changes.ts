@@ -15,7 +15,8 @@ import { staticPods } from './late.ts'
 import { sayWhatIsNotModelled } from './not-modelled.ts'
 import { isOver, newRecord, type PodRecord, withWorker } from './pod-record.ts'
 import { wake } from './pod-worker.ts'
-import { wasMarkedNotReady, withStoredReadiness } from './reconcile-readiness.ts'
+import { withStoredReadiness } from './reconcile-readiness.ts'
+import { concernsUs } from './relevant-change.ts'
 import { recordFrom } from './resting-pod.ts'
 import { deliveredPod, withDelivered } from './size.ts'
 import { deleteWhenDone, tellStatus } from './tell-status.ts'
@@ -64,24 +65,6 @@ export function added(turn: Turn, pod: Pod, fresh = newRecord(pod)): PodRecord {
 }
 
 const isDeleting = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
-
-/** Whether anything but the kubelet's own status changed. */
-export const concernsUs = (old: Pod, pod: Pod): boolean =>
-  old.spec !== pod.spec ||
-  old.metadata.generation !== pod.metadata.generation ||
-  old.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
-  old.metadata.labels !== pod.metadata.labels ||
-  old.metadata.annotations !== pod.metadata.annotations ||
-  gatesChanged(old, pod) ||
-  wasMarkedNotReady(old, pod)
-
-function gatesChanged(old: Pod, pod: Pod): boolean {
-  const gates = pod.spec.readinessGates
-  if (!gates || gates.length === 0) return false
-  const statusOf = ({ status }: Pod, type: string) =>
-    status?.conditions?.find((condition) => condition.type === type)?.status
-  return gates.some(({ conditionType }) => statusOf(old, conditionType) !== statusOf(pod, conditionType))
-}
 
 function updated(turn: Turn, known: PodRecord, pod: Pod): PodRecord {
   const record = withStoredReadiness(withDelivered(turn, known, pod), pod)

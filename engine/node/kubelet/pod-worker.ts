@@ -5,27 +5,11 @@
  * Upstream: pkg/kubelet/pod_workers.go, pkg/kubelet/container/cache.go (GetNewerThan)
  * Left out: the periodic look every minute when nothing has changed, which would find nothing to do.
  */
-import type { Millis } from '../../std/time.ts'
+
+import { type Millis, seconds } from '../../std/time.ts'
 import { looksTheSame } from '../runtime/runtime.ts'
 import { at, lastRelist, nextRelist, type Turn } from '../turn.ts'
-import { endPod, podHasEnded } from './end-pod.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
-import { syncPod } from './sync-pod.ts'
-
-function run(turn: Turn, record: PodRecord): PodRecord {
-  const started = withWorker(record, { dueAt: null, again: false })
-  switch (record.worker.phase) {
-    case 'syncing':
-      return syncPod(turn, started)
-    case 'terminating':
-      return endPod(turn, started)
-    case 'terminated':
-      return podHasEnded(turn, started)
-    case 'ended':
-    case 'rejected':
-      return record
-  }
-}
 
 function due(turn: Turn, record: PodRecord, when: Millis): PodRecord {
   at(turn, when, { type: 'pod/due', pod: record.pod.metadata.uid, at: when })
@@ -37,7 +21,7 @@ export function wake(turn: Turn, record: PodRecord, fresh = false): PodRecord {
   const { step, syncedAt } = record.worker
   if (step) return record.worker.again ? record : withWorker(record, { again: true })
   if (!fresh && syncedAt !== null && lastRelist(turn) <= syncedAt) return due(turn, record, nextRelist(turn))
-  return run(turn, record)
+  return turn.podWorker.run(turn, record)
 }
 
 /** The worker has done what it began. `again`: when to look next, if nothing happens before. */
@@ -53,11 +37,11 @@ export function finishedInSight(turn: Turn, record: PodRecord): PodRecord {
   const { worker, runtime, seen } = record
   if (worker.again || looksTheSame(runtime, seen)) return relistNow(turn, finished(turn, record))
   const idle = { ...worker, step: null, syncedAt: turn.at.now, dueAt: null }
-  return run(turn, { ...record, worker: idle, seen: runtime })
+  return turn.podWorker.run(turn, { ...record, worker: idle, seen: runtime })
 }
 
 export const onDue = (turn: Turn, record: PodRecord, when: Millis): PodRecord =>
-  record.worker.dueAt === when && !record.worker.step ? run(turn, record) : record
+  record.worker.dueAt === when && !record.worker.step ? turn.podWorker.run(turn, record) : record
 
 /** The runtime has changed: the next listing will notice. */
 export function willBeNoticed(turn: Turn, record: PodRecord): PodRecord {
@@ -100,3 +84,9 @@ function withoutOldContainers(record: PodRecord): PodRecord {
     layers: Object.fromEntries(Object.entries(record.layers).filter(([id]) => kept.has(id))),
   }
 }
+
+/** After an error: ten to fifteen seconds. */
+export const errorDelay = (turn: Turn, record: PodRecord): Millis => jittered(turn, record, seconds(10))
+
+export const jittered = (turn: Turn, record: PodRecord, delay: Millis): Millis =>
+  Math.round(delay * (1 + 0.5 * turn.at.draw('resync', record.pod.metadata.uid, turn.at.now)))

@@ -8,20 +8,17 @@
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type ImageReference, isBadReference, parseImage } from '../../images/registry/image-reference.ts'
 import { type Fetched, fetchConfigured, fetchImage, pullTime } from '../../images/registry/registry.ts'
-import { formatDuration } from '../../std/duration.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import { nodeChanged } from '../node.ts'
 import { standInOf } from '../programs/catalogue.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../runtime/image-store.ts'
 import type { Pull } from '../slice.ts'
-import { after, around, keepRecord, record as recordEvent, recordOf, type Turn } from '../turn.ts'
-import { nextBackOff, timeLeft } from './back-off.ts'
+import { after, around, record as recordEvent, recordOf, type Turn } from '../turn.ts'
+import { timeLeft } from './back-off.ts'
 import { fieldPathOf } from './container-kind.ts'
 import { seldom } from './late.ts'
-import { type Failure, type PodRecord, withEntry } from './pod-record.ts'
-import { imageArrived, imageFailed } from './start-containers.ts'
+import type { Failure, PodRecord } from './pod-record.ts'
 
 export type ImageAnswer =
   | { readonly is: 'here'; readonly image: ImageOnDisk }
@@ -30,7 +27,7 @@ export type ImageAnswer =
 
 type Say = (type: 'Normal' | 'Warning', reason: string, message: string, filling?: string) => void
 
-const sayAbout =
+export const sayAbout =
   (turn: Turn, record: PodRecord, container: string): Say =>
   (type, reason, message, filling) =>
     recordEvent(turn, record.pod, type, reason, message, fieldPathOf(record.pod, container), filling)
@@ -103,7 +100,7 @@ const CHECKING: Millis = 20
 const credentialsOf = (turn: Turn, asker: PodRecord | undefined, reference: ImageReference) =>
   asker?.pod.spec.imagePullSecrets && seldom().pullCredentials(turn, asker.pod, reference)
 
-function fetchFor(turn: Turn, asker: PodRecord | undefined, { image, container }: Pull): Fetched {
+export function fetchFor(turn: Turn, asker: PodRecord | undefined, { image, container }: Pull): Fetched {
   const reference = parseImage(image) as ImageReference
   const { mirror, identity } = turn.machine
   return (
@@ -113,7 +110,7 @@ function fetchFor(turn: Turn, asker: PodRecord | undefined, { image, container }
 }
 
 /** Begins with the first in line, unless it has been begun. `record`: the pod that just asked, if any. */
-function fetchNext(turn: Turn, record?: PodRecord): void {
+export function fetchNext(turn: Turn, record?: PodRecord): void {
   const { pulls } = turn.machine
   const first = pulls[0]
   if (!first || first.startedAt !== null) return
@@ -131,50 +128,4 @@ function fetchNext(turn: Turn, record?: PodRecord): void {
     const time = here ? CHECKING : pullTime(fetched.image)
     after(turn, around(turn, time, ...purpose), { type: 'image/pulled', image: first.image })
   }
-}
-
-function takeFirst(turn: Turn, image: string): Pull | undefined {
-  const { pulls } = turn.machine
-  if (pulls[0]?.image !== image) return undefined
-  turn.machine = { ...turn.machine, pulls: pulls.slice(1) }
-  return pulls[0]
-}
-
-export function onImagePulled(turn: Turn, image: string): void {
-  const first = takeFirst(turn, image)
-  if (!first) return
-  const reference = parseImage(image) as ImageReference
-  const record = recordOf(turn, first.pod)
-  const fetched = fetchFor(turn, record, first)
-  if ('image' in fetched) {
-    const images = withImage(turn.machine.images, fetched.image, reference.name)
-    if (images !== turn.machine.images) turn.machine = { ...turn.machine, images }
-    nodeChanged(turn)
-    if (record) keepRecord(turn, arrived(turn, record, first, imageOnDisk(turn.machine.images, reference)!))
-  } else if (record) pullFailed(turn, record, first, fetched.problem)
-  fetchNext(turn)
-}
-
-function arrived(turn: Turn, record: PodRecord, first: Pull, image: ImageOnDisk): PodRecord {
-  const took = formatDuration(turn.at.now - first.startedAt!)
-  const waited = formatDuration(turn.at.now - first.askedAt)
-  const message = `Successfully pulled image "${first.image}" in %s. Image size: ${image.sizeBytes} bytes.`
-  sayAbout(turn, record, first.container)('Normal', 'Pulled', message, `${took} (${waited} including waiting)`)
-  const pullBackOff = withEntry(record.pullBackOff, first.image, undefined)
-  return imageArrived(turn, pullBackOff === record.pullBackOff ? record : { ...record, pullBackOff }, image)
-}
-
-function pullFailed(turn: Turn, record: PodRecord, { image, container }: Pull, message: string): void {
-  sayAbout(turn, record, container)('Warning', 'Failed', `Failed to pull image "${image}": ${message}`)
-  const before = record.pullBackOff[image]
-  const entry = { ...nextBackOff(before, before?.updatedAt ?? turn.at.now, turn.at.now), cause: message }
-  const held = { ...record, pullBackOff: withEntry(record.pullBackOff, image, entry) }
-  keepRecord(turn, imageFailed(turn, held, { reason: 'ErrImagePull', message }))
-}
-
-export function onPullFailed(turn: Turn, image: string, message: string): void {
-  const first = takeFirst(turn, image)
-  const record = first && recordOf(turn, first.pod)
-  if (first && record) pullFailed(turn, record, first, message)
-  fetchNext(turn)
 }

@@ -14,7 +14,7 @@ import { after, type Turn } from '../turn.ts'
 import { heldParts } from './held-parts.ts'
 import { isRendered, renderVolume } from './mount-volumes.ts'
 import type { PodRecord } from './pod-record.ts'
-import { wakeProbes } from './probes.ts'
+import { wakeProbes } from './probe-schedule.ts'
 import { type KeptPod, recordIn } from './resting-pod.ts'
 
 const LEAST: Millis = seconds(60)

@@ -16,8 +16,8 @@ import { type ContainerRecord, containerById, withoutProcess } from '../runtime/
 import type { Turn } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
 import { portNumber } from './container-ports.ts'
-import { execute } from './container-process.ts'
-import { askPod, listenerOn } from './local-request.ts'
+import { askPod, execute } from './container-process.ts'
+import { listenerOn } from './local-request.ts'
 import type { PodRecord } from './pod-record.ts'
 import { type ProbeAnswer, type ProbeKind, probeKey } from './probe-worker.ts'
 import {

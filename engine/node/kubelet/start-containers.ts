@@ -18,12 +18,11 @@ import { newContainer, startLikeLast, startProblem, startProcess } from './conta
 import { isImageVolume } from './image-volume.ts'
 import { seldom } from './late.ts'
 import { type Failure, type PodRecord, type StartResult, withEntry, withWorker } from './pod-record.ts'
-import { finished, finishedInSight, willBeNoticed } from './pod-worker.ts'
+import { errorDelay, finished, finishedInSight, jittered, willBeNoticed } from './pod-worker.ts'
 import { contextOf } from './process-context.ts'
 import { ensureImage } from './pull-image.ts'
 import { hasGrown } from './size.ts'
 import { stopContainers } from './stop-container.ts'
-import { errorDelay, jittered } from './sync-pod.ts'
 
 const STARTING: Millis = 90
 

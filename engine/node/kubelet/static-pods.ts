@@ -13,8 +13,8 @@ import { after, keepRecord, recordOf, type Turn } from '../turn.ts'
 import { manifestsOf } from './manifest.ts'
 import { added, removed } from './pod-changes.ts'
 import { newRecord, type PodRecord } from './pod-record.ts'
+import { errorDelay } from './pod-worker.ts'
 import { recordsIn } from './resting-pod.ts'
-import { errorDelay } from './sync-pod.ts'
 
 const nameOf = ({ metadata }: Pod): string => keyFor(metadata.namespace, metadata.name)
 

@@ -8,7 +8,6 @@ import type { Container, Pod } from '../../api/types.generated.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
 import { at, record as recordEvent, type Turn } from '../turn.ts'
-import { goOnAfterStopping } from './after-stopping.ts'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
 import { containerExited, signalContainer } from './container-process.ts'
 import { seldom } from './late.ts'
@@ -35,7 +34,7 @@ const withStopping = (record: PodRecord, id: string, stopping: Stopping | undefi
 export function stopContainers(turn: Turn, record: PodRecord, kills: readonly Kill[]): PodRecord {
   let next = record
   for (const kill of kills) next = beginStopping(turn, next, kill)
-  return goOnAfterStopping(turn, next)
+  return turn.podWorker.goOnAfterStopping(turn, next)
 }
 
 function beginStopping(turn: Turn, record: PodRecord, kill: Kill): PodRecord {
@@ -90,7 +89,7 @@ export function signalWaiting(turn: Turn, record: PodRecord): PodRecord {
 
 export function onPreStopFinished(turn: Turn, record: PodRecord, container: ContainerRecord): PodRecord {
   if (record.stopping[container.id]?.stage !== 'hook') return record
-  return goOnAfterStopping(turn, signalWhenItsTurn(turn, record, container))
+  return turn.podWorker.goOnAfterStopping(turn, signalWhenItsTurn(turn, record, container))
 }
 
 /** The hook is given up, or the container killed. */

@@ -21,8 +21,8 @@ import { containersToStart, NOTHING_TO_DO, type PodActions, podActions } from '.
 import { readyToStart, withCondition } from './pod-conditions.ts'
 import { type PodRecord, type Step, withWorker } from './pod-record.ts'
 import { generateStatus } from './pod-status.ts'
-import { finished, finishedInSight } from './pod-worker.ts'
-import { addProbeWorkers, noticeContainers } from './probes.ts'
+import { errorDelay, finished, finishedInSight } from './pod-worker.ts'
+import { addProbeWorkers, noticeContainers } from './probe-schedule.ts'
 import { growInPlace } from './size.ts'
 import { startNext } from './start-containers.ts'
 import { stopContainers } from './stop-container.ts'
@@ -31,12 +31,6 @@ import { tellStatus } from './tell-status.ts'
 /** What an ordinary machine needs for each step. */
 const MOUNTING: Millis = 250
 const MAKING_SANDBOX: Millis = 250
-
-/** After an error: ten to fifteen seconds. */
-export const errorDelay = (turn: Turn, record: PodRecord): Millis => jittered(turn, record, seconds(10))
-
-export const jittered = (turn: Turn, record: PodRecord, delay: Millis): Millis =>
-  Math.round(delay * (1 + 0.5 * turn.at.draw('resync', record.pod.metadata.uid, turn.at.now)))
 
 export function syncPod(turn: Turn, record: PodRecord): PodRecord {
   const judged = evictedIfLate(turn, record)

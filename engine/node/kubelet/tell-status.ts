@@ -12,9 +12,9 @@ import type { Ask } from '../../client/controller.ts'
 import { seconds } from '../../std/time.ts'
 import { after, type Turn } from '../turn.ts'
 import { seldom } from './late.ts'
-import { concernsUs } from './pod-changes.ts'
 import { isOver, type PodRecord } from './pod-record.ts'
 import { isNews } from './pod-status.ts'
+import { concernsUs } from './relevant-change.ts'
 
 export const tellStatus = (turn: Turn, record: PodRecord, status: PodStatus): PodRecord =>
   status === record.status ? record : tell(turn, record, status)

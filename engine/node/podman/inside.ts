@@ -4,6 +4,7 @@
  *
  * Left out: the network, but for names: every name leads somewhere, so that packages can be installed.
  */
+
 import type { Pod } from '../../api/types.generated.ts'
 import { viewOf } from '../../client/view.ts'
 import { emptyStore } from '../../etcd/store.ts'
@@ -16,6 +17,7 @@ import { type Millis, minutes } from '../../std/time.ts'
 import { execute, give } from '../kubelet/container-process.ts'
 import { userOf } from '../kubelet/container-user.ts'
 import { newRecord, type PodRecord } from '../kubelet/pod-record.ts'
+import { newTurn } from '../new-turn.ts'
 import { withImage } from '../runtime/image-store.ts'
 import type { OutputPiece } from '../runtime/process.ts'
 import { type ContainerRecord, processById } from '../runtime/runtime.ts'
@@ -92,7 +94,7 @@ export function runInside(
     view: viewOf(emptyStore(), { now: time, draw }),
     outside: () => NETWORK,
   })
-  let turn: Turn = { machine: { ...machine, images: withImage(machine.images, image, id) }, at: at(now), orders: [] }
+  let turn = newTurn({ ...machine, images: withImage(machine.images, image, id) }, at(now))
   const [record, running] = beginning(turn, podFor(id, environment), content, id)
   const begun = execute(turn, record, running, id, { is: 'session', session: id }, argv)
   if ('problem' in begun) return begun.problem

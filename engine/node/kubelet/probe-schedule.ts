@@ -1,0 +1,107 @@
+/** Creates the probe workers of a Pod and schedules their runs. probes.ts runs the probes. */
+import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
+import { statusOfContainer } from '../../kinds/core/pod/own-names.ts'
+import type { Millis } from '../../std/time.ts'
+import { at, type Turn } from '../turn.ts'
+import { containersOf, isSidecar } from './container-kind.ts'
+import { NONE, type PodRecord } from './pod-record.ts'
+import {
+  forContainer,
+  newWorker,
+  nextBeat,
+  PROBE_KINDS,
+  type ProbeKind,
+  type ProbeWorker,
+  probeKey,
+  probeOf,
+} from './probe-worker.ts'
+
+interface Probed {
+  readonly container: Container
+  readonly kind: ProbeKind
+  readonly key: string
+  readonly probe: Probe
+}
+
+const probesOf = (containers: readonly Container[]): readonly Probed[] =>
+  containers.flatMap((container) =>
+    PROBE_KINDS.flatMap((kind) => {
+      const probe = probeOf(container, kind)
+      return probe ? { container, kind, key: probeKey(kind, container.name), probe } : []
+    }),
+  )
+
+const NO_PROBES: readonly Probed[] = []
+
+const isProbed = ({ startupProbe, livenessProbe, readinessProbe }: Container): boolean =>
+  (startupProbe ?? livenessProbe ?? readinessProbe) !== undefined
+
+/** All probes of a pod: most have none. */
+function probesIn({ pod }: PodRecord): readonly Probed[] {
+  const regular = containersOf(pod).some(isProbed) ? probesOf(containersOf(pod)) : NO_PROBES
+  const { initContainers } = pod.spec
+  return initContainers ? [...probesOf(initContainers.filter(isSidecar)), ...regular] : regular
+}
+
+export const withWorker = (record: PodRecord, key: string, worker: ProbeWorker): PodRecord =>
+  record.probes[key] === worker ? record : { ...record, probes: { ...record.probes, [key]: worker } }
+
+/** Workers start with the pod, once its volumes are there. */
+export function addProbeWorkers(turn: Turn, record: PodRecord, delay: Millis): PodRecord {
+  let next = record
+  for (const { key } of probesIn(record))
+    if (!next.probes[key]) next = withWorker(next, key, newWorker(turn.at.now + delay))
+  return next
+}
+
+/** A little while after the status is told, upstream asks an unready container at once. */
+const AT_ONCE: Millis = 20
+
+export function schedule(turn: Turn, record: PodRecord, kind: ProbeKind, name: string, when: Millis): PodRecord {
+  const key = probeKey(kind, name)
+  const worker = record.probes[key]!
+  if (worker.dueAt === when) return record
+  at(turn, when, { type: 'probe/due', pod: record.pod.metadata.uid, container: name, probe: kind, at: when })
+  return withWorker(record, key, { ...worker, dueAt: when })
+}
+
+/** The status was told: workers learn of new containers, and unready ones are asked at once. */
+export function noticeContainers(turn: Turn, record: PodRecord): PodRecord {
+  if (record.probes === NONE) return record
+  let next = record
+  for (const { container, kind } of probesIn(record))
+    next = notice(turn, next, container, kind, statusOfContainer(record.status, container.name))
+  return next
+}
+
+function notice(
+  turn: Turn,
+  record: PodRecord,
+  container: Container,
+  kind: ProbeKind,
+  status: ContainerStatus | undefined,
+): PodRecord {
+  const key = probeKey(kind, container.name)
+  const old = record.probes[key]
+  if (!old || !status?.state?.running || status.containerID === undefined) return record
+  const worker = forContainer(old, kind, status.containerID)
+  const next = withWorker(record, key, worker)
+  if (worker.askedAt !== null || worker.onHold) return next
+  if (kind === 'readiness' && status.started && worker.result !== 'success')
+    return schedule(turn, next, kind, container.name, turn.at.now + AT_ONCE)
+  if (worker.dueAt !== null) return next
+  return schedule(turn, next, kind, container.name, nextBeat(worker, probeOf(container, kind)!, turn.at.now))
+}
+
+/** Something happened in the pod: probes that were left alone are asked again at their next beat. */
+export function wakeProbes(turn: Turn, record: PodRecord): PodRecord {
+  if (record.probes === NONE) return record
+  let next = record
+  for (const { container, kind, key, probe } of probesIn(record)) {
+    const worker = record.probes[key]
+    const sleeps = worker && worker.containerId !== '' && worker.dueAt === null && worker.askedAt === null
+    if (sleeps && !worker.onHold)
+      next = schedule(turn, next, kind, container.name, nextBeat(worker, probe, turn.at.now))
+  }
+  return next
+}
