@@ -38,7 +38,7 @@ export function updateStatus(resource: ResourceName, body: KubeObject, terms?: A
   return asking(ask, terms)
 }
 
-export const create = (resource: ResourceName, namespace: string | undefined, body: Draft, terms?: AskTerms) =>
+export const create = (resource: ResourceName, namespace: string | undefined, body: Draft | KubeObject, terms?: AskTerms) =>
   asking({ verb: 'create', resource, ...(namespace !== undefined && { namespace }), body }, terms)
 
 /** In which batch the next one goes: one first, then two, four and so on, so that what cannot work is not tried for all. */

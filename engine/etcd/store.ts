@@ -9,6 +9,7 @@
  * Left out: values as bytes, transactions over several keys, leases of etcd (Events expire by the server's own clock),
  * compaction by age: the history keeps the last ten thousand changes.
  */
+import type { StoredObject } from '../api/resource-types.ts'
 import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
 import type { BriefEvent } from '../kinds/core/event/brief.ts'
 import { remembered } from '../std/remembered.ts'
@@ -113,8 +114,8 @@ export function isAsSeen(store: Store, seen: Seen): boolean {
   return true
 }
 
-export const getObject = (store: Store, resource: ResourceName, key: Key): KubeObject | undefined =>
-  resource === EVENTS ? readDiary().eventAt(store.diary, key) : getSorted(collectionOf(store, resource).objects, key)
+export const getObject = <R extends ResourceName>(store: Store, resource: R, key: Key): StoredObject<R> | undefined =>
+(  resource === EVENTS ? readDiary().eventAt(store.diary, key) : getSorted(collectionOf(store, resource).objects, key)) as StoredObject<R> | undefined
 
 /** `'/'` is the character before `'0'`: the keys of a namespace are those from `ns/` to `ns0`. */
 const namespaceRange = (namespace: string): readonly [Key, Key] => [`${namespace}/`, `${namespace}0`]
@@ -133,8 +134,8 @@ export function objectsBetween(store: Store, resource: ResourceName, from?: Key,
   return objects
 }
 
-export const listObjects = (store: Store, resource: ResourceName, namespace?: string): readonly KubeObject[] =>
-  namespace ? objectsBetween(store, resource, ...namespaceRange(namespace)) : objectsBetween(store, resource)
+export const listObjects = <R extends ResourceName>(store: Store, resource: R, namespace?: string): readonly StoredObject<R>[] =>
+(  namespace ? objectsBetween(store, resource, ...namespaceRange(namespace)) : objectsBetween(store, resource)) as readonly StoredObject<R>[]
 
 export interface Page {
   readonly objects: readonly KubeObject[]
@@ -172,14 +173,15 @@ export function keysByIndex(store: Store, resource: ResourceName, index: string,
 const manyKeys = remembered((keys: KeySet): readonly Key[] => sortedKeys(keys))
 const keysOf = (keys: KeySet): readonly Key[] => (isLeaf(keys) ? keys.keys : manyKeys(keys))
 
-export function objectsByIndex(
+export function objectsByIndex<R extends ResourceName>(
   store: Store,
-  resource: ResourceName,
+  resource: R,
   index: string,
   value: string,
-): readonly KubeObject[] {
+): readonly StoredObject<R>[] {
   const { objects } = collectionOf(store, resource)
-  return sortedPicked(objects, keysByIndex(store, resource, index, value))
+  const found: readonly KubeObject[] = sortedPicked(objects, keysByIndex(store, resource, index, value))
+  return found as readonly StoredObject<R>[]
 }
 
 /** The parts of a collection that hold what an index finds; what is little stands in a part of its own, without its neighbours, and with no room to spare: parts are remembered. */

@@ -127,7 +127,7 @@ export class ControlPlane {
   #objects(): string {
     const { store } = this.world.server
     return ['pods', 'deployments.apps', 'replicasets.apps', 'services', 'endpointslices.discovery.k8s.io', 'events']
-      .flatMap((resource) => listObjects(store, resource as never).map(({ metadata }) => metadata.resourceVersion))
+      .flatMap((resource) => listObjects(store, resource).map(({ metadata }) => metadata.resourceVersion))
       .join()
   }
 
