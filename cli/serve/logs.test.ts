@@ -38,6 +38,6 @@ test.each([0.3, 1, 4, 30])('all that a container prints is told to who follows i
   talking.run('kubectl wait --for=condition=Ready pod/talker')
   const { nodeName } = talking.get<{ spec: { nodeName: string } }>('pods', 'default/talker')!.spec
   const where = { namespace: 'default', pod: 'talker', container: 'talker', node: nodeName }
-  const question = { ...where, door: 'log', parameters: { follow: 'true' } } as unknown as KubeletQuestion
+  const question = { ...where, door: 'log', parameters: { follow: 'true' } }
   expect(toldOf(question, talking.world(), seconds(pace))).toBe('one\ntwo\nthree\n')
 })

@@ -57,13 +57,17 @@ function client() {
   const made = ask({ verb: 'create', resource: RESOURCE, body: definition }).body as CustomResourceDefinition
   const conditions = ['NamesAccepted', 'Established'].map((type) => ({ type, status: 'True' }))
   const status = { ...made.status, acceptedNames: NAMES, conditions }
-  const body = { ...made, status } as never
+  const body = { ...made, status }
   ask({ verb: 'update', resource: RESOURCE, subresource: 'status', name: made.metadata.name, body })
   return { ask, store: () => server.store }
 }
 
-const thing = (name: string, spec: object, version = 'v1') =>
-  ({ apiVersion: `example.com/${version}`, kind: 'Thing', metadata: { name }, spec }) as never
+const thing = (name: string, spec: object, version = 'v1') => ({
+  apiVersion: `example.com/${version}`,
+  kind: 'Thing',
+  metadata: { name },
+  spec,
+})
 
 const specOf = ({ body }: Response): unknown => (body as KubeObject & { readonly spec: unknown }).spec
 

@@ -25,7 +25,7 @@ interface Facts {
 const specText =
   (name: string) =>
   (object: KubeObject): string =>
-    String((object as unknown as { readonly spec?: Draft }).spec?.[name] ?? '')
+    String((object as { readonly spec?: Draft }).spec?.[name] ?? '')
 
 const ROLE: Facts = { noGeneration: true, createsOnUpdate: true, nameFormat: pathSegment }
 const POLICY: Facts = { needsResourceVersion: true }
@@ -74,7 +74,7 @@ function wanted(object: Parts): unknown {
 const withPart = (object: Parts, name: 'spec' | 'status', value: unknown): Parts => {
   if (object[name] === value) return object
   const { [name]: _, ...rest } = object
-  return (value === undefined ? rest : { ...rest, [name]: value }) as unknown as Parts
+  return value === undefined ? rest : { ...rest, [name]: value }
 }
 
 const known = new Map<ResourceName, AnyStrategy>()
@@ -103,7 +103,7 @@ function made(served: ServedKind, plain: Partial<AnyStrategy> = {}): AnyStrategy
       prepareUpdate: (object: Parts, old: Parts, door: string, context: KindContext) => {
         const isStatus = door === 'status' || door === 'approval'
         const prepared = isStatus ? withPart(object, 'spec', old.spec) : withPart(object, 'status', old.status)
-        return plain.prepareUpdate?.(prepared as never, old as never, door, context) ?? prepared
+        return plain.prepareUpdate?.(prepared, old, door, context) ?? prepared
       },
     }),
     ...(!noGeneration && {

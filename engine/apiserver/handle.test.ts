@@ -39,8 +39,8 @@ const objectOf = (response: Response): KubeObject => response.body as KubeObject
 test('who writes on an old version is refused and nothing is lost', () => {
   const { ask } = client()
   const first = objectOf(ask({ verb: 'create', body: configMap('a') }))
-  expect(ask({ verb: 'update', name: 'a', body: { ...first, data: { by: 'one' } } as never }).code).toBe(200)
-  const second = ask({ verb: 'update', name: 'a', body: { ...first, data: { by: 'two' } } as never })
+  expect(ask({ verb: 'update', name: 'a', body: { ...first, data: { by: 'one' } } }).code).toBe(200)
+  const second = ask({ verb: 'update', name: 'a', body: { ...first, data: { by: 'two' } } })
   expect(second.code).toBe(409)
   expect(objectOf(ask({ verb: 'get', name: 'a' }))).toMatchObject({ data: { by: 'one' } })
 })
@@ -65,7 +65,7 @@ test('controllers read and remove Events like other objects', () => {
   const { ask } = client()
   const controller = { trusted: true, user: { name: 'system:serviceaccount:kube-system:c', groups: ['a'] } } as const
   const involvedObject = { kind: 'ConfigMap', name: 'a', namespace: 'ns' }
-  ask({ verb: 'create', resource: 'events', body: { metadata: { name: 'a.1' }, involvedObject } as never })
+  ask({ verb: 'create', resource: 'events', body: { metadata: { name: 'a.1' }, involvedObject } })
   const events = () => (ask({ verb: 'list', resource: 'events', ...controller }).body as ObjectList).items
   expect(events()).toHaveLength(1)
   expect(ask({ verb: 'deletecollection', resource: 'events', ...controller }).code).toBe(200)
@@ -107,7 +107,7 @@ test('appliers share an object, and disagree by name', () => {
       verb: 'patch',
       patchType: 'apply',
       name: 'a',
-      body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data } as never,
+      body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data },
       options: { fieldManager: manager, ...(force && { force }) },
     })
   apply('one', { x: '1' })
@@ -186,7 +186,7 @@ test('a Service keeps its port on the machines when another comes before it', ()
       resource: 'services',
       name: 'web',
       patchType: 'apply',
-      body: body(ports) as never,
+      body: body(ports),
       options: { fieldManager: 'a' },
     })
   const portsOf = (response: Response) =>

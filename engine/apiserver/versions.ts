@@ -19,7 +19,7 @@ export const requests = part<typeof import('./requests.ts')>('requests')
 /** A stored object as it is served; the very same one where it is stored like that. */
 export function asServed<T extends KubeObject>({ strategy }: Resource, served: ServedKind, object: T): T {
   const { fromStored } = strategy
-  return fromStored ? (fromStored(object as never, apiVersionOf(served)) as unknown as T) : object
+  return fromStored ? (fromStored(object as never, apiVersionOf(served)) as T) : object
 }
 
 export const isPod = ({ kind, apiVersion }: KubeObject): boolean => kind === 'Pod' && apiVersion === 'v1'

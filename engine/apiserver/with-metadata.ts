@@ -10,5 +10,5 @@ export function withMetadata<T extends KubeObject>(object: T, change: MetadataCh
     if (change[key] === undefined) delete metadata[key]
     else metadata[key] = change[key]
   }
-  return { ...object, metadata: metadata as unknown as ObjectMeta }
+  return { ...object, metadata: metadata }
 }

@@ -99,7 +99,7 @@ function keeping({ session }: Invocation, { file }: Edit, refusal: Refusal): Ref
 }
 
 function againWith(progress: Progress, saved: string, reasons: readonly Reason[]): Ending {
-  const { edit } = progress as unknown as { readonly edit: Edit }
+  const { edit } = progress as { readonly edit: Edit }
   const shows = edit.heading + reasons.map(told).join('') + saved
   return goOn({ ...progress, edit: { ...edit, refused: saved, shows } }, OPENS_AFTER)
 }
@@ -150,7 +150,7 @@ export function afterEditor(
   accept: (objects: readonly Target[], edit: Edit) => Verdict,
 ): Ending {
   const { session } = invocation
-  const { edit: known } = progress as unknown as { readonly edit: Edit }
+  const { edit: known } = progress as { readonly edit: Edit }
   const { shows, ...edit } = known
   if (!ended) return shows === undefined ? goOn(progress) : runEditor(session, progress, edit, shows)
   say(session, ended.output)

@@ -16,26 +16,25 @@ import '../parts/index.ts'
 
 const draw = drawing(1)
 
-const pod = (container: object, more: object = {}): Pod =>
-  ({
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: {
-      name: 'p',
-      namespace: 'default',
-      uid: 'u1',
-      resourceVersion: '1',
-      generation: 1,
-      creationTimestamp: '',
-    },
-    spec: {
-      nodeName: 'node-1',
-      restartPolicy: 'Always',
-      ...more,
-      containers: [{ name: 'main', image: 'busybox', ...container }],
-    },
-    status: { phase: 'Pending' },
-  }) as unknown as Pod
+const pod = (container: object, more: object = {}): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: {
+    name: 'p',
+    namespace: 'default',
+    uid: 'u1',
+    resourceVersion: '1',
+    generation: 1,
+    creationTimestamp: '',
+  },
+  spec: {
+    nodeName: 'node-1',
+    restartPolicy: 'Always',
+    ...more,
+    containers: [{ name: 'main', image: 'busybox', ...container }],
+  },
+  status: { phase: 'Pending' },
+})
 
 /** One machine with an API server that says yes to everything and remembers the last status. */
 function lone(objects: Readonly<Record<string, object>> = {}) {
@@ -57,7 +56,7 @@ function lone(objects: Readonly<Record<string, object>> = {}) {
     get: (resource: string, key: string) => objects[`${resource} ${key}`],
     list: () => [],
     by: () => Object.entries(objects).flatMap(([key, object]) => (key.startsWith('pods ') ? [object] : [])),
-  } as unknown as View
+  } as View
   const obey = (order: Order<MachineFact>) => {
     if (order.do === 'record') events.push(`${order.reason}: ${order.message}`)
     else if (order.do === 'after') agenda = schedule(agenda, Math.round(now + order.delay), order.fact)

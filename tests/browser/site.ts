@@ -98,13 +98,11 @@ export async function startSite(): Promise<Site> {
 
 /** Everything the terminal shows, from its first line. */
 export const terminalText = (page: Page): Promise<string> =>
-  page.evaluate(
-    () => (globalThis as unknown as { kubefoldTerminal?: { text: () => string } }).kubefoldTerminal?.text() ?? '',
-  )
+  page.evaluate(() => (globalThis as { kubefoldTerminal?: { text: () => string } }).kubefoldTerminal?.text() ?? '')
 
 export async function waitForPrompt(page: Page): Promise<void> {
   await page.waitForFunction(() => {
-    const { kubefoldTerminal } = globalThis as unknown as { kubefoldTerminal?: { text: () => string } }
+    const { kubefoldTerminal } = globalThis as { kubefoldTerminal?: { text: () => string } }
     return kubefoldTerminal?.text().trimEnd().endsWith('$') ?? false
   })
 }

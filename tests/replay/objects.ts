@@ -67,14 +67,14 @@ const DRY_RUN = 'dryRun=All'
 const asAuthored = ({ apiVersion, kind, ...rest }: Fields): Fields => ({ apiVersion, kind, ...rest })
 
 function compareCreated(server: ApiServer, item: PatchedItem, base: Base): string | undefined {
-  const request = jsonPatch(asAuthored(base.request) as never, expanded(item.patch)) as Fields
+  const request = jsonPatch(asAuthored(base.request), expanded(item.patch)) as Fields
   const query = item.query ? `${DRY_RUN}&${item.query.replace(/^&/, '')}` : `${DRY_RUN}&fieldValidation=Warn`
   const path = `${collectionOf(base.id, base.request)}?${query}`
   const [, response] = ask(server, http('POST', path, written(request), JSON_TYPE))
   const wrongStatus = statusDifference(item.status, response)
   if (wrongStatus) return wrongStatus
   if (item.body) return refusalDifference(item, bodyOf(response), request)
-  const stored = jsonPatch(base.stored as never, expanded(item.stored_patch!)) as Fields
+  const stored = jsonPatch(base.stored, expanded(item.stored_patch!)) as Fields
   return difference(normalise(stored, request), normalise(bodyOf(response), request))
 }
 
@@ -96,7 +96,7 @@ function* replayCreated(directory: string, server: ApiServer, area: string): Ite
 }
 
 const changed = (base: StoredBase, patch: readonly Operation[]): Fields =>
-  jsonPatch(base.stored as never, expanded(patch)) as Fields
+  jsonPatch(base.stored, expanded(patch)) as Fields
 
 /** Written by the server's own controllers after the base was recorded and before the request; no request through this door can. */
 const OF_CONTROLLER = /^\/status\/conditions/

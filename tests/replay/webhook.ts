@@ -82,7 +82,7 @@ export function askWebhook({ url, timeoutSeconds, body }: WebhookQuestion, recei
   received.push({ path: pathname, query: Object.fromEntries(searchParams), review })
   if (name === 'slow' && Number(argument) >= timeoutSeconds) return { problem: 'context deadline exceeded' }
   const response = name.startsWith('convert')
-    ? converted(name, review.request as unknown as Conversion)
+    ? converted(name, review.request as Conversion)
     : { uid: review.request.uid, allowed: true, ...SAYS[name]?.(argument) }
   const apiVersion = name === 'old-version' ? 'admission.k8s.io/v1beta1' : review.apiVersion
   const answer = { code: 200, body: JSON.stringify({ kind: review.kind, apiVersion, response }) }

@@ -54,7 +54,7 @@ type WithVolumes = { readonly spec: { readonly volumes: readonly { readonly name
 const drawnFor = ({ list }: Cluster, prefix: string): readonly string[] =>
   list('pods', 'default')
     .filter(({ metadata }) => metadata.name.startsWith(prefix))
-    .map((pod) => `${pod.metadata.name} ${pod.metadata.uid} ${(pod as unknown as WithVolumes).spec.volumes[0]!.name}`)
+    .map((pod) => `${pod.metadata.name} ${pod.metadata.uid} ${(pod as WithVolumes).spec.volumes[0]!.name}`)
 
 const rollOut = (among: Cluster): readonly string[] => {
   among.run('kubectl create deployment web --image=nginx:1.27 --replicas=3')

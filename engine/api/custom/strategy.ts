@@ -29,7 +29,7 @@ type Custom = KubeObject & Draft
 
 const withStatus = (object: Custom, status: unknown): Custom => {
   const { status: _, ...rest } = object
-  return (status === undefined ? rest : { ...rest, status }) as unknown as Custom
+  return status === undefined ? rest : { ...rest, status }
 }
 
 // ---- versions ----

@@ -14,7 +14,7 @@ import type { Exchange, Stage } from '../exchange.ts'
 import { forbidden } from '../refusals.ts'
 
 const rangesFor = ({ store, request }: Exchange): readonly LimitRange[] =>
-  listObjects(store, 'limitranges', request.namespace) as unknown as readonly LimitRange[]
+  listObjects(store, 'limitranges', request.namespace)
 
 const itemsOf = ({ spec }: LimitRange, type: string): readonly LimitRangeItem[] =>
   (spec?.limits ?? []).filter((item) => item.type === type)

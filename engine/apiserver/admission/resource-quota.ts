@@ -107,7 +107,7 @@ export const chargeQuotas: Stage = (exchange, _server, at) => {
   const { namespace } = exchange.request
   if (!exchange.resource.namespaced || namespace === undefined) return exchange
   let { store } = exchange
-  const quotas = listObjects(store, 'resourcequotas', namespace) as unknown as readonly ResourceQuota[]
+  const quotas = listObjects(store, 'resourcequotas', namespace)
   // Whoever says too little is told so before anything is counted.
   const claims: Claim[] = []
   for (const quota of quotas) {

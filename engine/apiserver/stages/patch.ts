@@ -19,7 +19,7 @@ type Patched = { readonly draft: Draft } | Status
 /** How each kind of patch is applied to what is there. */
 const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, exchange: Exchange) => Patched>> = {
   json: (original, { request }) => {
-    const patched = requests().jsonPatch(original, request.body as unknown as readonly Operation[])
+    const patched = requests().jsonPatch(original, request.body as readonly Operation[])
     return patched === undefined ? rejected() : { draft: patched as Draft }
   },
   merge: (original, { request }) => ({ draft: mergePatch(original, request.body) as Draft }),

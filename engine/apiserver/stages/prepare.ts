@@ -41,7 +41,7 @@ export const prepareCreate: Stage = (exchange, _server, { now }) => {
   const { prepareCreate: prepare, bumpsGeneration } = exchange.resource.strategy
   const given = objectOf(exchange)
   const object = { ...given, metadata: unidentified(given.metadata, bumpsGeneration !== undefined) }
-  const prepared = prepare?.(object as never, { now, user: exchange.request.user }) ?? object
+  const prepared = prepare?.(object, { now, user: exchange.request.user }) ?? object
   return isStatus(prepared) ? prepared : { ...exchange, object: prepared }
 }
 
@@ -61,7 +61,7 @@ export const identify: Stage = (exchange, server, at) => {
   const metadata = { ...given.metadata, name, uid, resourceVersion, creationTimestamp: timestamp(at.now) }
   const key = keyFor(metadata.namespace, name)
   const object = { ...given, metadata }
-  const begun = resource.strategy.beginCreate?.(object as never, kindContext(exchange, at)) ?? object
+  const begun = resource.strategy.beginCreate?.(object, kindContext(exchange, at)) ?? object
   if (isStatus(begun)) return begun
   return { ...exchange, key, object: request.trusted ? begun : requests().spelledOut(begun) }
 }

@@ -157,9 +157,9 @@ const another = (_exchange: Exchange, { user = '', groups = [], uid, extra }: Re
 /** A question about a namespace stands in it. */
 const placed: Stage = (exchange) => {
   const { namespace } = exchange.request
-  const review = withoutSystemFields({ metadata: {}, ...exchange.body } as unknown as KubeObject)
+  const review = withoutSystemFields({ metadata: {}, ...exchange.body } as KubeObject)
   const metadata = namespace ? { namespace, ...review.metadata } : review.metadata
-  return { ...exchange, body: { ...review, metadata } as unknown as Draft }
+  return { ...exchange, body: { ...review, metadata } }
 }
 
 const reviewDoor = (plural: string, kind: string, stage: Stage): Door => ({

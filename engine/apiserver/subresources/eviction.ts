@@ -7,7 +7,7 @@
 import type { Draft } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
-import type { Pod, PodCondition, PodDisruptionBudget } from '../../api/types.generated.ts'
+import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { listObjects, put } from '../../etcd/store.ts'
 import { isPodReady, isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { withAllowance } from '../../kinds/policy/poddisruptionbudget/allowance.ts'
@@ -127,7 +127,7 @@ function withReason(exchange: Exchange, now: Millis): Exchange {
     lastTransitionTime: timestamp(now),
     reason: 'EvictionByEvictionAPI',
     message: 'Eviction API: evicting',
-  } as unknown as PodCondition
+  }
   const others = pod.status?.conditions?.filter(({ type }) => type !== condition.type) ?? []
   const told = {
     ...withOwnersSpelledOut(exchange.served, pod),

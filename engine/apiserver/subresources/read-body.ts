@@ -39,7 +39,7 @@ export const ownBody =
   }
 
 /** The body, once it was read. */
-export const bodyOf = <T>(exchange: Exchange): T => exchange.body as unknown as T
+export const bodyOf = <T>(exchange: Exchange): T => exchange.body as T
 
 export const expecting = (group: string, version: string, kind: string): Expected => ({
   group,

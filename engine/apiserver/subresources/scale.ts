@@ -50,7 +50,7 @@ function patchedScale({ request, old, served }: Exchange): Patched {
   const scale = scaleOf(old!, served)
   if (request.patchType === 'merge') return { draft: mergePatch(scale, request.body) }
   if (request.patchType === 'json') {
-    const draft = jsonPatch(scale, request.body as unknown as readonly Operation[])
+    const draft = jsonPatch(scale, request.body as readonly Operation[])
     return draft === undefined ? rejected() : { draft }
   }
   const draft = strategicMerge(scale, request.body as Draft, AS_SCALE.type)

@@ -197,7 +197,7 @@ function checkOf(value: unknown, place: string): Check {
   if (kinds[0] === 'finds' && typeof value.in !== 'string') throw wrong(place, 'needs in: a folder of manifests')
   if (kinds[0] === 'reach') subjectOf({ ...(value.from as Fields), resource: 'pods' }, `${place}.from`)
   else if (!WITHOUT_SUBJECT.includes(kinds[0]!)) subjectOf(value[kinds[0]!], `${place}.${kinds[0]}`)
-  return value as unknown as Check
+  return value as Check
 }
 
 function subjectOf(value: unknown, place: string): void {
@@ -231,11 +231,11 @@ function visitorsOf(value: unknown): Visitors {
 
 function troubleOf(value: unknown, place: string): Trouble {
   if (!isFields(value) || typeof value.at !== 'number') throw wrong(place, 'needs at: seconds from the beginning')
-  if (typeof value.typed === 'string') return value as unknown as Trouble
+  if (typeof value.typed === 'string') return value as Trouble
   if (!FAULTS.includes(value.fault as never)) throw wrong(place, `needs typed, or a fault: one of ${FAULTS.join(', ')}`)
   if (typeof value.hits !== 'string' || typeof value.lasts !== 'number')
     throw wrong(place, 'a fault needs hits and lasts')
-  return value as unknown as Trouble
+  return value as Trouble
 }
 
 function examOf(level: unknown, value: unknown): ExamQuestion | undefined {

@@ -1,5 +1,5 @@
 /** What is true of DaemonSets in every cluster that works. */
-import type { DaemonSet, Node, Pod } from '../../api/types.generated.ts'
+import type { DaemonSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { fitness, targetOf } from '../../controllers/daemon/daemon-pod.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
@@ -8,9 +8,9 @@ import { minutes } from '../../std/time.ts'
 import { eventually, type Property, type Violation } from './property.ts'
 
 function unlikeWanted(world: World, set: DaemonSet): readonly Violation[] {
-  const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid) as unknown as readonly Pod[]
+  const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid)
   const living = pods.filter(isPodActive)
-  return (listObjects(storeOf(world), 'nodes') as unknown as readonly Node[]).flatMap((node) => {
+  return listObjects(storeOf(world), 'nodes').flatMap((node) => {
     const { name } = node.metadata
     const count = living.filter((pod) => targetOf(pod) === name).length
     const wanted = fitness(set, node).start ? 1 : count
@@ -24,7 +24,7 @@ export const daemonSetProperties: readonly Property[] = [
     because: 'what it runs there (a log collector, a network plugin) is missed on every node that lacks it',
     within: minutes(8),
     broken: (world) =>
-      (listObjects(storeOf(world), 'daemonsets.apps') as unknown as readonly DaemonSet[])
+      listObjects(storeOf(world), 'daemonsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((set) => unlikeWanted(world, set)),
   }),

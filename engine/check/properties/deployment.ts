@@ -24,7 +24,7 @@ export const deploymentProperties: readonly Property[] = [
     because: 'availability is counted among what is there',
     of: 'deployments.apps',
     broken: (object) => {
-      const { status } = object as unknown as Deployment
+      const { status } = object as Deployment
       const [available, all] = [status?.availableReplicas ?? 0, status?.replicas ?? 0]
       return available > all ? `it says ${available} of ${all} are available` : undefined
     },
@@ -33,7 +33,7 @@ export const deploymentProperties: readonly Property[] = [
     because: 'kubectl rollout status trusts it',
     of: 'deployments.apps',
     broken: (object) => {
-      const { metadata, status } = object as unknown as Deployment
+      const { metadata, status } = object as Deployment
       return (status?.observedGeneration ?? 0) > (metadata.generation ?? 0)
         ? `it has observed ${status!.observedGeneration}`
         : undefined
@@ -43,7 +43,7 @@ export const deploymentProperties: readonly Property[] = [
     because: 'when nothing breaks any more, what was asked for must come about',
     within: minutes(12),
     broken: (world) =>
-      (listObjects(storeOf(world), 'deployments.apps') as unknown as Deployment[])
+      (listObjects(storeOf(world), 'deployments.apps') as Deployment[])
         .filter((deployment) => !isPaused(deployment) && deployment.metadata.deletionTimestamp === undefined)
         .flatMap((deployment) => {
           const says = unfinished(deployment)

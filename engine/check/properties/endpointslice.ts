@@ -1,5 +1,5 @@
 /** What is true of EndpointSlices in every cluster that works. */
-import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
+import type { EndpointSlice, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
@@ -13,7 +13,7 @@ const readyAddresses = (slices: readonly EndpointSlice[]): readonly string[] =>
 
 function addressesWanted(world: World, service: Service): readonly string[] {
   const selector = Object.entries(service.spec.selector ?? {})
-  const pods = listObjects(storeOf(world), 'pods', service.metadata.namespace) as unknown as Pod[]
+  const pods = listObjects(storeOf(world), 'pods', service.metadata.namespace)
   return pods
     .filter(({ metadata }) => selector.every(([name, value]) => metadata.labels?.[name] === value))
     .filter((pod) => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined)
@@ -22,12 +22,7 @@ function addressesWanted(world: World, service: Service): readonly string[] {
 
 function unlikePods(world: World, service: Service): readonly Violation[] {
   const key = `${service.metadata.namespace}/${service.metadata.name}`
-  const slices = objectsByIndex(
-    storeOf(world),
-    'endpointslices.discovery.k8s.io',
-    'service',
-    key,
-  ) as unknown as EndpointSlice[]
+  const slices = objectsByIndex(storeOf(world), 'endpointslices.discovery.k8s.io', 'service', key)
   const [has, wants] = [readyAddresses(slices), addressesWanted(world, service)].map((list) =>
     [...new Set(list)].sort().join(', '),
   )
@@ -41,7 +36,7 @@ export const endpointSliceProperties: readonly Property[] = [
     because: 'slices are small so that a change in one of them is little to send',
     of: 'endpointslices.discovery.k8s.io',
     broken: (object) => {
-      const endpoints = (object as unknown as EndpointSlice).endpoints ?? []
+      const endpoints = (object as EndpointSlice).endpoints ?? []
       if (endpoints.length > 100) return `it has ${endpoints.length}`
       const uids = new Set<string>()
       for (const { targetRef: { uid } = {} } of endpoints) {
@@ -55,7 +50,7 @@ export const endpointSliceProperties: readonly Property[] = [
     because: 'that is the promise behind its name',
     within: minutes(8),
     broken: (world) =>
-      (listObjects(storeOf(world), 'services') as unknown as Service[])
+      (listObjects(storeOf(world), 'services') as Service[])
         .filter(({ spec }) => Object.keys(spec.selector ?? {}).length > 0 && spec.type !== 'ExternalName')
         .flatMap((service) => unlikePods(world, service)),
   }),

@@ -10,7 +10,7 @@ export const jobProperties: readonly Property[] = [
     because: 'each Pod is counted once, whatever crashes between its end and the count',
     of: 'jobs.batch',
     broken: (object) => {
-      const { spec, status } = object as unknown as Job
+      const { spec, status } = object as Job
       const done = status?.succeeded ?? 0
       return spec.completions !== undefined && done > spec.completions
         ? `${done} of ${spec.completions} Pods have succeeded`
@@ -21,9 +21,9 @@ export const jobProperties: readonly Property[] = [
     because: 'whoever waits for the Job reads its counts then',
     of: 'jobs.batch',
     broken: ({ before, after }, world) => {
-      const [was, is] = [before as unknown as Job | undefined, after as unknown as Job | undefined]
+      const [was, is] = [before as Job | undefined, after as Job | undefined]
       if (!is || !isFinishedJob(is) || (was && isFinishedJob(was))) return undefined
-      const pods = objectsByIndex(storeOf(world), 'pods', 'owner', is.metadata.uid) as unknown as readonly Pod[]
+      const pods = objectsByIndex(storeOf(world), 'pods', 'owner', is.metadata.uid) as readonly Pod[]
       const held = pods.filter(isTracked).map(({ metadata }) => metadata.name)
       return held.length > 0 ? `${held.join(', ')} still waits to be counted` : undefined
     },

@@ -95,8 +95,7 @@ export const machineProperties: readonly Property[] = [
   eventually('a Service with ready Pods answers on every machine', {
     because: 'slices, rules, routes and addresses have caught up with each other',
     within: minutes(8),
-    broken: (world) =>
-      (listObjects(storeOf(world), 'services') as unknown as Service[]).flatMap((service) => silent(world, service)),
+    broken: (world) => listObjects(storeOf(world), 'services').flatMap((service) => silent(world, service)),
   }),
   sometimes('a container was lost with its machine', {
     because: 'a loss of power is the hardest end there is',

@@ -6,7 +6,7 @@ import { cluster } from '../../index.ts'
 import { persistentVolumeProperties } from './persistentvolume.ts'
 
 /** The last of them. */
-const oneWriter = persistentVolumeProperties.at(-1) as unknown as {
+const oneWriter = persistentVolumeProperties.at(-1) as {
   readonly broken: (object: KubeObject, world: World) => string | undefined
 }
 

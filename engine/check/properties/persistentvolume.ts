@@ -11,7 +11,7 @@ export const persistentVolumeProperties: readonly Property[] = [
     because: 'two programs that write to one disk, each believing that it is alone, destroy what is on it',
     of: 'persistentvolumeclaims',
     broken: (object, world) => {
-      const { metadata, spec, status } = object as unknown as PersistentVolumeClaim
+      const { metadata, spec, status } = object as PersistentVolumeClaim
       if (!spec?.volumeName || status?.phase !== 'Bound') return undefined
       const volume = getObject(storeOf(world), 'persistentvolumes', spec.volumeName) as PersistentVolume | undefined
       const owner = volume?.spec?.claimRef
@@ -24,15 +24,13 @@ export const persistentVolumeProperties: readonly Property[] = [
     because: 'two nodes that write to one file system, each with its own idea of what is on it, destroy it',
     of: ATTACHMENTS,
     broken: (object, world) => {
-      const { metadata, spec, status } = object as unknown as VolumeAttachment
+      const { metadata, spec, status } = object as VolumeAttachment
       const name = spec.source.persistentVolumeName ?? ''
       const volume = getObject(storeOf(world), 'persistentvolumes', name) as PersistentVolume | undefined
       const isShared = volume?.spec?.accessModes?.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany')
       if (!status?.attached || !volume || isShared) return undefined
       const others = objectsByIndex(storeOf(world), ATTACHMENTS, 'uses', `persistentvolumes/${name}`)
-      const other = (others as unknown as readonly VolumeAttachment[]).find(
-        (one) => one.metadata.name !== metadata.name && one.status?.attached,
-      )
+      const other = others.find((one) => one.metadata.name !== metadata.name && one.status?.attached)
       return other && `${name} is attached to ${spec.nodeName} and to ${other.spec.nodeName}`
     },
   }),

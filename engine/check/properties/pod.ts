@@ -28,7 +28,7 @@ let last: { readonly store: Store; readonly node: string; readonly pods: readonl
 function podsOn(world: World, node: string): readonly Pod[] {
   const store = storeOf(world)
   if (last?.store === store && last.node === node) return last.pods
-  const pods = (objectsByIndex(store, 'pods', 'node', node) as unknown as Pod[]).filter((pod) => !isPodTerminal(pod))
+  const pods = objectsByIndex(store, 'pods', 'node', node).filter((pod) => !isPodTerminal(pod))
   last = { store, node, pods }
   return pods
 }

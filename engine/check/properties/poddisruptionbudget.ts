@@ -11,7 +11,7 @@ export const podDisruptionBudgetProperties: readonly Property[] = [
         disruptionsAllowed = 0,
         currentHealthy = 0,
         desiredHealthy = 0,
-      } = (object as unknown as PodDisruptionBudget).status ?? {}
+      } = (object as PodDisruptionBudget).status ?? {}
       return disruptionsAllowed > Math.max(0, currentHealthy - desiredHealthy)
         ? `it allows ${disruptionsAllowed} with ${currentHealthy} healthy Pods, of which ${desiredHealthy} must stay`
         : undefined

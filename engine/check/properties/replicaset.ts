@@ -7,7 +7,7 @@ import { minutes } from '../../std/time.ts'
 import { always, eachStep, eventually, type Property, sometimes, type Violation } from './property.ts'
 
 const podsOf = (world: World, replicaSet: ReplicaSet): readonly Pod[] =>
-  objectsByIndex(storeOf(world), 'pods', 'owner', replicaSet.metadata.uid) as unknown as Pod[]
+  objectsByIndex(storeOf(world), 'pods', 'owner', replicaSet.metadata.uid)
 
 function unlikeWanted(world: World, replicaSet: ReplicaSet): readonly Violation[] {
   const wanted = replicaSet.spec.replicas ?? 1
@@ -21,7 +21,7 @@ function mostAsked(world: World, { metadata, spec, status }: ReplicaSet): number
   const key = `${metadata.namespace}/${metadata.name}`
   const versions = (changesSince(storeOf(world), compactedTo(storeOf(world))) ?? [])
     .filter((change) => change.resource === 'replicasets.apps' && change.key === key)
-    .map(({ before }) => (before as unknown as ReplicaSet | undefined)?.spec.replicas ?? 0)
+    .map(({ before }) => (before as ReplicaSet | undefined)?.spec.replicas ?? 0)
   return Math.max(spec.replicas ?? 1, status?.replicas ?? 0, ...versions)
 }
 
@@ -33,11 +33,7 @@ export const replicaSetProperties: readonly Property[] = [
       const owner =
         !before && after?.metadata.ownerReferences?.find(({ controller, kind }) => controller && kind === 'ReplicaSet')
       if (!owner || !after) return undefined
-      const replicaSet = getObject(
-        storeOf(world),
-        'replicasets.apps',
-        `${after.metadata.namespace}/${owner.name}`,
-      ) as unknown as ReplicaSet | undefined
+      const replicaSet = getObject(storeOf(world), 'replicasets.apps', `${after.metadata.namespace}/${owner.name}`)
       if (!replicaSet || replicaSet.metadata.uid !== owner.uid) return undefined
       const count = podsOf(world, replicaSet).filter(isPodActive).length
       return count > (replicaSet.spec.replicas ?? 1) && count > mostAsked(world, replicaSet)
@@ -49,7 +45,7 @@ export const replicaSetProperties: readonly Property[] = [
     because: 'a rollout that believes such a status takes down what still serves',
     of: 'replicasets.apps',
     broken: (object) => {
-      const { status } = object as unknown as ReplicaSet
+      const { status } = object as ReplicaSet
       const [ready, all] = [status?.readyReplicas ?? 0, status?.replicas ?? 0]
       return ready > all ? `it says ${ready} of ${all} are ready` : undefined
     },
@@ -58,7 +54,7 @@ export const replicaSetProperties: readonly Property[] = [
     because: 'observedGeneration tells a reader which wishes the status is about',
     of: 'replicasets.apps',
     broken: (object) => {
-      const { metadata, status } = object as unknown as ReplicaSet
+      const { metadata, status } = object as ReplicaSet
       return (status?.observedGeneration ?? 0) > (metadata.generation ?? 0)
         ? `it has observed ${status!.observedGeneration} and is at ${metadata.generation}`
         : undefined
@@ -68,7 +64,7 @@ export const replicaSetProperties: readonly Property[] = [
     because: 'that is all it is for',
     within: minutes(8),
     broken: (world) =>
-      (listObjects(storeOf(world), 'replicasets.apps') as unknown as ReplicaSet[])
+      (listObjects(storeOf(world), 'replicasets.apps') as ReplicaSet[])
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((replicaSet) => unlikeWanted(world, replicaSet)),
   }),

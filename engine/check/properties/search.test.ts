@@ -22,8 +22,7 @@ const broken = vi.hoisted(() => ({ forgets: false }))
 vi.mock('../../controllers/replicaset/controller.ts', async (original) => {
   const whole = await original<typeof import('../../controllers/replicaset/controller.ts')>()
   const real = whole.replicaSetController
-  const isKnown = (object: KubeObject) =>
-    object.kind !== 'Pod' || (object as unknown as Pod).spec.nodeName !== undefined
+  const isKnown = (object: KubeObject) => object.kind !== 'Pod' || (object as Pod).spec.nodeName !== undefined
   const forgetful = ({ parts: _, ...view }: View): View => ({
     ...view,
     list: (resource, namespace) => view.list(resource, namespace).filter(isKnown) as never,

@@ -9,7 +9,7 @@ import { eventually, type Property, type Violation } from './property.ts'
 
 /** One that does not get ready keeps those after it from being made, so only a set whose Pods are all well is held to its word. */
 function unlikeWanted(world: World, set: StatefulSet): readonly Violation[] {
-  const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid) as unknown as readonly Pod[]
+  const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid)
   const wanted = set.spec.replicas ?? 1
   const isWanted = (pod: Pod): boolean => isInRange(set, ordinalOf(set, pod) ?? -1)
   if ((pods.length === wanted && pods.every(isWanted)) || !pods.every((pod) => isAvailablePod(set, pod, world.now)))
@@ -24,7 +24,7 @@ export const statefulSetProperties: readonly Property[] = [
     because: 'a member of a cluster that is missing, or one too many, can cost it its majority',
     within: minutes(8),
     broken: (world) =>
-      (listObjects(storeOf(world), 'statefulsets.apps') as unknown as readonly StatefulSet[])
+      listObjects(storeOf(world), 'statefulsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((set) => unlikeWanted(world, set)),
   }),

@@ -64,6 +64,6 @@ export function findEvent(
   uids: ReadonlySet<string>,
   pattern: RegExp,
 ): Event | undefined {
-  const events = listObjects(storeOf(world), 'events', namespace) as unknown as readonly Event[]
+  const events = listObjects(storeOf(world), 'events', namespace) as readonly Event[]
   return events.find(({ involvedObject, message = '' }) => uids.has(involvedObject.uid ?? '') && pattern.test(message))
 }

@@ -101,7 +101,7 @@ function read(world: World, lease: Elected): readonly [World, Lease] {
   const { user, userAgent } = speakerOf(lease)
   const asked = { verb: 'get', resource: LEASES, namespace: NAMESPACE, name: lease, user, userAgent } as const
   const [next, { body }] = send(world, asked)
-  return [next, body as unknown as Lease]
+  return [next, body as Lease]
 }
 
 function lead(world: World, lease: Elected, machine: string): World {

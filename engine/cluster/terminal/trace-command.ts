@@ -36,7 +36,7 @@ export function traceFrom(world: World, [, pod = '', target = '']: readonly stri
   const [, host = '', port = ''] = /^([^:]+):(\d+)$/.exec(target) ?? []
   if (host === '') return USAGE
   const key = pod.includes('/') ? pod : `default/${pod}`
-  const found = getSorted(collectionOf(storeOf(world), 'pods').objects, key) as unknown as RunningPod | undefined
+  const found = getSorted(collectionOf(storeOf(world), 'pods').objects, key) as RunningPod | undefined
   if (!found?.spec.nodeName) return { err: `trace: there is no running Pod ${key}\n`, code: 1 }
   const from = { machine: found.spec.nodeName, pod: found.metadata.uid }
   const address = findAddress(world, from, host)

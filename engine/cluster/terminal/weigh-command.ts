@@ -36,7 +36,7 @@ function pointsText(names: readonly string[], said: readonly Contribution[]): st
 
 export function weigh(world: World, [, name = '']: readonly string[]): Finished {
   const key = name.includes('/') ? name : `default/${name}`
-  const pod = getSorted(collectionOf(storeOf(world), 'pods').objects, key) as unknown as Pod | undefined
+  const pod = getSorted(collectionOf(storeOf(world), 'pods').objects, key) as Pod | undefined
   if (!pod) return { err: `usage: weigh POD, with NAMESPACE/POD outside of default\n`, code: 1 }
   const slice = { ...world.scheduler, snapshot: unassume(world.scheduler.snapshot, key) }
   const profile = profileOf(slice, pod)

@@ -33,7 +33,7 @@ function ask(view: View, node: Node): readonly Command[] {
   const taints = node.spec?.taints ?? []
   const others = taints.filter(({ key }) => key !== SHUT_DOWN)
   const isMarked = others.length < taints.length
-  if (isNodeReady(node as never)) return isMarked ? [withTaints(node, others)] : []
+  if (isNodeReady(node)) return isMarked ? [withTaints(node, others)] : []
   const { code, body } = askCloud(view, `machines/${node.metadata.name}`)
   if (code === 404) return deleted(node)
   if (code !== 200) return [{ do: 'lookAgain', after: PERIOD }]
@@ -51,8 +51,7 @@ function reconcile(view: View, name: Key): readonly Command[] {
 export const missing: Job = {
   name: 'cloud-node-lifecycle-controller',
   watches: {
-    nodes: ({ key, before, after }) =>
-      after && (!before || isNodeReady(before as never) !== isNodeReady(after as never)) ? [key] : [],
+    nodes: ({ key, before, after }) => (after && (!before || isNodeReady(before) !== isNodeReady(after)) ? [key] : []),
   },
   reconcile,
 }

@@ -201,7 +201,7 @@ function settleClaim(view: View, key: Key, memory: unknown): readonly Command[] 
   const original = isStandIn(view) ? undefined : originalOf(view, claim, storageClass)
   if (typeof original === 'string') return [begun(claim), ...failed(claim, original)]
   const copied = original ? [copyDisk(NAME, original.handle, handleFor(claim))] : []
-  const made = create(VOLUMES, undefined, diskFor(view, claim, storageClass) as never)
+  const made = create(VOLUMES, undefined, diskFor(view, claim, storageClass))
   return inTwo(view, memory, 'made', [begun(claim), ...copied], [made, succeeded(claim)])
 }
 
@@ -259,7 +259,7 @@ function register(view: View, node: Node): readonly Command[] {
   const known = view.get<CSINode>(NODES, name)
   const others = (known?.spec.drivers ?? []).filter((driver) => driver.name !== NAME)
   if (known && others.length < (known.spec.drivers ?? []).length)
-    return pods.length > 0 || isStandIn(view) || !isNodeReady(node as never)
+    return pods.length > 0 || isStandIn(view) || !isNodeReady(node)
       ? []
       : [update(NODES, { ...known, spec: { drivers: others } } as CSINode)]
   if (!isStandIn(view) && !pods.some(isPodReady)) return []
@@ -297,11 +297,11 @@ function settleNode(view: View, name: Key): readonly Command[] {
   if (!node) return []
   const said = node.status?.volumesInUse ?? []
   const used = [...said.filter((one) => !one.startsWith(OWN)), ...usedOn(view, name)]
-  const isNews = isNodeReady(node as never) && used.join() !== said.join()
+  const isNews = isNodeReady(node) && used.join() !== said.join()
   const volumesInUse = used.length > 0 ? used : null
   return [
     ...register(view, node),
-    ...(isNews ? [patchStatus('nodes', node, 'merge', { status: { volumesInUse } } as never)] : []),
+    ...(isNews ? [patchStatus('nodes', node, 'merge', { status: { volumesInUse } })] : []),
   ]
 }
 

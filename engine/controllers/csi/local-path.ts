@@ -166,7 +166,7 @@ function provision(view: View, claim: PersistentVolumeClaim, storageClass: Stora
   const volume = volumeNameFor(claim)
   const bytes = valueOfQuantity(quantityOf(claim.spec?.resources?.requests?.storage ?? '0'))
   const place: Place = { volume, node: node!, path: `${base.path}/${volume}_${namespace}_${name}`, bytes }
-  const made = [create(VOLUMES, undefined, volumeAt(claim, storageClass, place) as never), succeeded(claim)]
+  const made = [create(VOLUMES, undefined, volumeAt(claim, storageClass, place)), succeeded(claim)]
   const isNew = !view.get('pods', keyFor(NAMESPACE, helperName('create', volume)))
   const steps = byHelper(view, 'create', place, made, (says) => failed(claim, says))
   return isNew ? [begun(claim), ...steps] : steps

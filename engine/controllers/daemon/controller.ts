@@ -37,7 +37,7 @@ export interface Changes {
 }
 
 /** It has ended and is about to go: nobody need wait for that. */
-const isOver = (pod: Pod): boolean => isDeleting(pod) && isPodTerminal(pod as unknown as PodState)
+const isOver = (pod: Pod): boolean => isDeleting(pod) && isPodTerminal(pod)
 
 function situationOf(view: View, set: DaemonSet, hash: string, pods: readonly Pod[]): Situation {
   const byNode = new Map<string, Pod[]>()

@@ -15,7 +15,7 @@ import type {
 } from '../../api/types.generated.ts'
 import { nodeFacts } from '../../scheduler/cache/node-facts.ts'
 import { wantsNode } from '../../scheduler/node-selecting.ts'
-import type { Pod as Incoming, Node as ScheduledNode, Taint } from '../../scheduler/objects.ts'
+import type { Pod as Incoming, Taint } from '../../scheduler/objects.ts'
 import { hasUntolerated } from '../../scheduler/tolerating.ts'
 import { remembered } from '../../std/remembered.ts'
 import { HASH_LABEL } from './history.ts'
@@ -120,7 +120,7 @@ const isEvicting = ({ effect }: Taint): boolean => effect === 'NoExecute'
 /** Whether a DaemonSet wants this node, and whether the node's taints let it in. */
 export function fitness({ spec }: DaemonSet, node: Node): Fitness {
   const pod = spec.template.spec!
-  const facts = nodeFacts(node as unknown as ScheduledNode)
+  const facts = nodeFacts(node)
   if ((pod.nodeName && pod.nodeName !== node.metadata.name) || !wantsNode({ spec: pod } as unknown as Incoming, facts))
     return UNFIT
   const tolerations = tolerationsOf(pod) as Incoming['spec']['tolerations'] & object

@@ -7,7 +7,7 @@
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
-import { availableIn, isPodReady, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 import { record } from '../ask.ts'
 import type { Changes, Situation } from './controller.ts'
@@ -126,7 +126,7 @@ export const allowsSurge = ({ set }: Pick<Situation, 'set'>): boolean =>
   !['0', '0%'].includes(String(set.spec.updateStrategy.rollingUpdate?.maxSurge ?? 0))
 
 export const isAvailable = ({ set, view }: Situation, pod: Pod): boolean =>
-  availableIn(pod as unknown as PodState, set.spec.minReadySeconds ?? 0, view.now) === 0
+  availableIn(pod, set.spec.minReadySeconds ?? 0, view.now) === 0
 
 /** While a node surges there may be one old and one new Pod, until the old is no longer needed. */
 function superfluous(situation: Situation, pods: readonly Pod[]): readonly Pod[] {
@@ -135,7 +135,7 @@ function superfluous(situation: Situation, pods: readonly Pod[]): readonly Pod[]
   const old = pods.find((pod) => !isNew(pod))
   const more = pods.filter((pod) => pod !== fresh && pod !== old)
   if (!fresh || !old) return more
-  const isReplaced = !isPodReady(old as unknown as PodState) || isAvailable(situation, fresh)
+  const isReplaced = !isPodReady(old) || isAvailable(situation, fresh)
   return isReplaced ? [...more, old] : more
 }
 

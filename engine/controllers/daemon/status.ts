@@ -5,7 +5,7 @@
  */
 import type { DaemonSet, DaemonSetStatus, Pod } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
-import { availableIn, isPodReady, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
 import { updateStatus } from '../ask.ts'
 import type { Situation } from './controller.ts'
@@ -28,7 +28,7 @@ function statusOf(situation: Situation, observedGeneration: number): DaemonSetSt
     currentNumberScheduled: pods.length,
     numberMisscheduled: count(places, ({ fit, pods: here }) => !fit.start && here.length > 0),
     desiredNumberScheduled: wanted.length,
-    numberReady: count(pods, (pod) => isPodReady(pod as unknown as PodState)),
+    numberReady: count(pods, (pod) => isPodReady(pod)),
     observedGeneration,
     ...above(
       'updatedNumberScheduled',
@@ -58,7 +58,7 @@ const isSame = (one: DaemonSetStatus, other: DaemonSetStatus | undefined): boole
 function nextAvailability({ set, view, places }: Situation): Millis | undefined {
   const { minReadySeconds = 0 } = set.spec
   const waits = places
-    .flatMap(({ pods }) => pods.map((pod) => availableIn(pod as unknown as PodState, minReadySeconds, view.now) ?? 0))
+    .flatMap(({ pods }) => pods.map((pod) => availableIn(pod, minReadySeconds, view.now) ?? 0))
     .filter((wait) => wait > 0)
   return waits.length > 0 ? Math.min(...waits) : undefined
 }

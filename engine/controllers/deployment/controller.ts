@@ -102,7 +102,7 @@ function makeNew(roll: Roll): Roll | undefined {
   const told = hasDeadline(deployment)
     ? withProgress(numbered, 'True', 'NewReplicaSetCreated', `Created new replica set "${name}"`, view.now)
     : numbered
-  const current = { ...made, status: { replicas: 0 } } as unknown as ReplicaSet
+  const current = { ...made, status: { replicas: 0 } } as ReplicaSet
   return becoming({ ...doing(roll, command), current }, told)
 }
 

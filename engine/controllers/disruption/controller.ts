@@ -10,7 +10,7 @@ import { isDeleting, type Key, type KubeObject, keyOf } from '../../api/object.t
 import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
-import { isPodReady, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { withAllowance } from '../../kinds/policy/poddisruptionbudget/allowance.ts'
 import { instantOf, type Millis, minutes } from '../../std/time.ts'
 import { record, updateStatus } from '../ask.ts'
@@ -53,7 +53,7 @@ function leavingOf({ now }: View, { metadata, status }: PodDisruptionBudget, pod
 }
 
 const isWell = (pod: Pod, leaving: Leaving): boolean =>
-  !isDeleting(pod) && !(pod.metadata.name in leaving.pods) && isPodReady(pod as unknown as PodState)
+  !isDeleting(pod) && !(pod.metadata.name in leaving.pods) && isPodReady(pod)
 
 function write(view: View, budget: PodDisruptionBudget, counted: PodDisruptionBudgetStatus, failure?: string) {
   const status = withAllowance(budget, counted, view.now, failure)

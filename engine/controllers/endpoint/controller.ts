@@ -65,7 +65,7 @@ function write(
   const about = (old ?? body) as KubeObject
   if (old) {
     const message = `Failed to update endpoint ${place}: %s`
-    return updateComplete('endpoints', body as unknown as KubeObject, {
+    return updateComplete('endpoints', body as KubeObject, {
       onRefusal: note(about, 'Warning', 'FailedToUpdateEndpoint', message),
     })
   }

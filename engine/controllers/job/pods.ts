@@ -67,7 +67,7 @@ export const endAll = (tally: Tally): Management =>
 // ---- too many ----
 
 const leastWorth = ({ view }: Tally, pods: readonly Pod[], count: number): readonly Pod[] =>
-  chooseVictims(pods as unknown as readonly PodState[], [], count, view.now, view.draw) as unknown as readonly Pod[]
+  chooseVictims(pods as readonly PodState[], [], count, view.now, view.draw) as readonly Pod[]
 
 /** Pods without a valid index, and all but one of each index. */
 function redundant(tally: Tally): readonly Pod[] {

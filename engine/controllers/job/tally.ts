@@ -40,7 +40,7 @@ export interface Tally {
   readonly setbacks: Setbacks | undefined
 }
 
-const stateOf = (pod: Pod): PodState => pod as unknown as PodState
+const stateOf = (pod: Pod): PodState => pod
 
 export const isReady = (pod: Pod): boolean => isPodReady(stateOf(pod))
 

@@ -176,7 +176,7 @@ const waitFor = (view: View, reported: readonly Command[], estimate: number): re
 function finalize(namespace: Namespace): Command {
   const { resourceVersion: _, ...metadata } = namespace.metadata
   const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== FINALIZER)
-  const body = { ...namespace, metadata, spec: { ...namespace.spec, finalizers } } as unknown as KubeObject
+  const body = { ...namespace, metadata, spec: { ...namespace.spec, finalizers } }
   return asking({ verb: 'update', resource: 'namespaces', subresource: 'finalize', name: metadata.name, body })
 }
 

@@ -86,7 +86,7 @@ function claimFor(view: View, pod: Pod, { name, resourceClaimTemplateName = '' }
     ownerReferences: [owner],
   }
   const claim = { apiVersion: 'resource.k8s.io/v1', kind: 'ResourceClaim', metadata, spec: template.spec.spec }
-  return create(CLAIMS, namespace, claim as never)
+  return create(CLAIMS, namespace, claim)
 }
 
 const madeFor = (claims: readonly ResourceClaim[], { name }: Wish): ResourceClaim | undefined =>

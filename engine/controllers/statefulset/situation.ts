@@ -1,7 +1,7 @@
 /** What one look at a StatefulSet sees, and when one of its Pods is well. Upstream: pkg/controller/statefulset/stateful_set_utils.go */
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { availableIn, isPodReady, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Revisions } from './revisions.ts'
 
@@ -14,9 +14,9 @@ export interface Situation {
   readonly pods: readonly Pod[]
 }
 
-export const isReady = (pod: Pod): boolean => pod.status?.phase === 'Running' && isPodReady(pod as unknown as PodState)
+export const isReady = (pod: Pod): boolean => pod.status?.phase === 'Running' && isPodReady(pod)
 
 export const isAvailablePod = ({ spec }: StatefulSet, pod: Pod, now: Millis): boolean =>
-  isReady(pod) && availableIn(pod as unknown as PodState, spec.minReadySeconds ?? 0, now) === 0
+  isReady(pod) && availableIn(pod, spec.minReadySeconds ?? 0, now) === 0
 
 export const isAvailable = ({ set, view }: Situation, pod: Pod): boolean => isAvailablePod(set, pod, view.now)

@@ -7,7 +7,7 @@
 import { isDeleting } from '../../api/object.ts'
 import type { Pod, StatefulSet, StatefulSetStatus } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
-import { availableIn, isPodTerminal, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import { availableIn, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
 import { updateStatus } from '../ask.ts'
 import { isInRange, ordinalOf } from './identity.ts'
@@ -85,7 +85,7 @@ const isSame = (one: StatefulSetStatus, other: StatefulSetStatus | undefined): b
 /** How long until the next ready Pod counts as available. */
 function nextAvailability({ set, view, pods }: Situation): Millis | undefined {
   const waits = pods
-    .map((pod) => availableIn(pod as unknown as PodState, set.spec.minReadySeconds ?? 0, view.now) ?? 0)
+    .map((pod) => availableIn(pod, set.spec.minReadySeconds ?? 0, view.now) ?? 0)
     .filter((wait) => wait > 0)
   return waits.length > 0 ? Math.min(...waits) : undefined
 }

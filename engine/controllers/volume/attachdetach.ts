@@ -54,7 +54,7 @@ const attachedTo = (node: Node | undefined): NodeVolumes => node?.status?.volume
 function tellNode(node: Node, volumes: NodeVolumes): Command {
   return patchStatus('nodes', node, 'strategic', {
     status: { volumesAttached: volumes.length > 0 ? volumes : null },
-  } as never)
+  })
 }
 
 // ---- what is remembered of a volume ----
@@ -78,7 +78,7 @@ const isMounted = (node: Node, name: string): boolean => node.status?.volumesInU
 /** How long it has to stay: for ever while a healthy node has it mounted. */
 function detachIn(node: Node | undefined, name: string, since: Millis, now: Millis): Millis {
   if (!node || !isMounted(node, name) || isOutOfService(node)) return 0
-  return isNodeReady(node as never) ? Number.POSITIVE_INFINITY : Math.max(0, since + PATIENCE - now)
+  return isNodeReady(node) ? Number.POSITIVE_INFINITY : Math.max(0, since + PATIENCE - now)
 }
 
 function detach(view: View, attachment: VolumeAttachment, name: string): readonly Command[] {

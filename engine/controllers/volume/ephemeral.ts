@@ -30,9 +30,7 @@ function claimFor(view: View, pod: Pod, volume: Volume): readonly Command[] {
   const { annotations, labels } = metadata ?? {}
   const described = { ...(annotations && { annotations }), ...(labels && { labels }) }
   const owned = { name, ...described, ownerReferences: [controllerReference(pod)] }
-  return [
-    create(CLAIMS, namespace, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: owned, spec } as never),
-  ]
+  return [create(CLAIMS, namespace, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: owned, spec })]
 }
 
 function reconcile(view: View, key: Key): readonly Command[] {

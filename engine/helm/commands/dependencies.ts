@@ -85,7 +85,7 @@ const listed = (parts: readonly Dependency[]): Tree =>
     ...(version && { version }),
     repository,
     ...more,
-  })) as unknown as Tree
+  }))
 
 /** Tells whether what was wished has changed since. */
 const digestOf = (wished: readonly Dependency[], locked: readonly Dependency[]): string =>

@@ -89,7 +89,7 @@ type Condition = NonNullable<NonNullable<CertificateSigningRequest['status']>['c
 /** Decisions and failures are facts; they cannot be half true. */
 const FACTS = ['Approved', 'Denied', 'Failed']
 
-const condition: Check<Condition> = ({ type = '', status = '' as never }, path) => {
+const condition: Check<Condition> = ({ type = '', status = '' }, path) => {
   const known = FACTS.includes(type) ? ['True'] : ['False', 'True', 'Unknown']
   return [
     ...(type === '' ? [required(`${path}.type`)] : FINE),

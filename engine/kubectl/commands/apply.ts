@@ -9,7 +9,7 @@ import { goJsonOf } from '../../std/go-value.ts'
 import type { Millis } from '../../std/time.ts'
 import { isList, isMap, type Tree, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
 import type { FileContent } from '../client.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
 import { pathOf } from '../discovery.ts'
 import { ALL_FLAG, changeFlags, SELECTOR_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
 import { applyPatch } from '../local-patch.ts'
@@ -364,7 +364,7 @@ function applyAll(invocation: Invocation, walk: Walk): Ending {
     const { now, stdin = '' } = session.client
     const until = (isAwaited ? walk.until : undefined) ?? now + flags.number('timeout')
     if (outcome === WAITING && now < until)
-      return goOn({ ...walk, ...visited, done: index, refusals, until, stdin } as unknown as Progress, 1000)
+      return goOn({ ...walk, ...visited, done: index, refusals, until, stdin }, 1000)
     const applied = outcome === WAITING ? tooLate(target) : outcome
     const refusal = isRefusal(applied) ? applied : printApplied(invocation, printers, applied, dryRun)
     if (refusal) refusals.push(refusal)

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/delete
  */
 import { type TreeMap, treeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix } from '../printers/output.ts'
@@ -125,7 +125,7 @@ function waitOn({ session }: Invocation, { awaited, until }: Waiting): Ending {
     const left = [seen, ...awaited.slice(index + 1)]
     if (session.client.now >= until)
       return severalRefusals(left.map(({ name }) => refuse(`timed out waiting for the condition on ${name}`)))
-    return goOn({ waiting: { awaited: left, until } } as unknown as Progress, Math.min(200, until - session.client.now))
+    return goOn({ waiting: { awaited: left, until } }, Math.min(200, until - session.client.now))
   }
   return undefined
 }
@@ -146,8 +146,7 @@ const ANSWERED = /[\n\u0004]/
 function awaitAnswer(invocation: Invocation, question: Question): Ending {
   const typed = question.typed + typedIn(invocation.session)
   const [answer = ''] = typed.split(ANSWERED)
-  if (!ANSWERED.test(typed))
-    return { ...goOn({ question: { ...question, typed } } as unknown as Progress), readsInput: true }
+  if (!ANSWERED.test(typed)) return { ...goOn({ question: { ...question, typed } }), readsInput: true }
   if (/^y(es)?$/i.test(answer.trim())) return deleteAll(invocation, question.plan, question.dryRun)
   say(invocation.session, 'deletion is cancelled\n')
   return undefined
@@ -255,7 +254,7 @@ export const deleteCommand: Command = {
   },
   run,
   follow: (invocation, progress) => {
-    const { question, waiting } = progress as unknown as { readonly question?: Question; readonly waiting: Waiting }
+    const { question, waiting } = progress as { readonly question?: Question; readonly waiting: Waiting }
     return question ? awaitAnswer(invocation, question) : waitOn(invocation, waiting)
   },
   complete: typeThenNames,

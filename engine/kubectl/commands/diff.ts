@@ -158,7 +158,7 @@ function compareOutside({ session: { client } }: Invocation, program: string, al
 }
 
 function follow({ session }: Invocation, progress: Progress, ended?: EndedProgram): Ending {
-  const { name, directories } = progress as unknown as { readonly name: string; readonly directories: string[] }
+  const { name, directories } = progress as { readonly name: string; readonly directories: string[] }
   for (const directory of directories) session.client.files.remove(directory)
   const { code, output } = ended ?? { code: 0, output: '' }
   say(session, output)

@@ -7,7 +7,7 @@ import { isMistake, parseSelector } from '../../api/selector-text.ts'
 import { formatDuration } from '../../std/duration.ts'
 import type { Millis } from '../../std/time.ts'
 import { type TreeMap, treeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
 import { CHUNK_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix } from '../printers/output.ts'
 import { isNotFound, isRefusal, messageOf, type Refusal, refuse, refuseBare, severalRefusals } from '../refusal.ts'
@@ -167,7 +167,7 @@ function goOnDraining(invocation: Invocation, draining: Draining, dryRun: DryRun
   const left = steps.filter((one) => typeof one === 'object')
   if (left.length > 0) {
     const next = Math.min(...left.map((pod) => pod.next))
-    return goOn({ draining: { ...draining, pods: left, problems } } as unknown as Progress, next - now)
+    return goOn({ draining: { ...draining, pods: left, problems } }, next - now)
   }
   if (problems.length > 0)
     return begin(invocation, fail(invocation, draining, problems, pending(invocation, draining)), dryRun)

@@ -67,7 +67,7 @@ function run(invocation: Invocation): Ending {
   const [first] = targets
   if (!first) return refuse('edit cancelled, no objects found')
   const objects = targets.map(({ object }) => shownObject(object))
-  return openEditor(invocation, objects, aboutTarget(first), { targets } as unknown as Progress)
+  return openEditor(invocation, objects, aboutTarget(first), { targets })
 }
 
 // ---- what was saved ----
@@ -155,7 +155,7 @@ function sendAll(
 }
 
 function follow(invocation: Invocation, progress: Progress, ended?: EndedProgram): Ending {
-  const { targets } = progress as unknown as { readonly targets: readonly Target[] }
+  const { targets } = progress as { readonly targets: readonly Target[] }
   return afterEditor(invocation, progress, ended, (edited, { file }) => sendAll(invocation, file, edited, targets))
 }
 

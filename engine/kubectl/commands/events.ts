@@ -7,7 +7,7 @@
 import { typedObject } from '../../api/typed.ts'
 import { alignRows } from '../../std/table.ts'
 import type { TreeMap } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
 import { askTyped, itemsIn } from '../describe/describer.ts'
 import { intervalText, textAt } from '../describe/text.ts'
 import { groupVersion, resourceFor } from '../discovery.ts'
@@ -89,7 +89,7 @@ function news(invocation: Invocation, place: WatchPlace, isFirst: boolean): Endi
       events.map(({ object }) => object),
       isFirst,
     )
-  return goOn({ place: answer.place, isFirst: isFirst && events.length === 0 } as unknown as Progress)
+  return goOn({ place: answer.place, isFirst: isFirst && events.length === 0 })
 }
 
 function run(invocation: Invocation): Ending {
@@ -141,7 +141,7 @@ export const eventsCommand: Command = {
   },
   run,
   follow: (invocation, progress) => {
-    const { place, isFirst } = progress as unknown as { readonly place: WatchPlace; readonly isFirst: boolean }
+    const { place, isFirst } = progress as { readonly place: WatchPlace; readonly isFirst: boolean }
     return news(invocation, place, isFirst)
   },
 }

@@ -7,7 +7,7 @@ import { parseDuration } from '../../std/duration.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { alignRows } from '../../std/table.ts'
 import { isList, type TreeMap, treeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { pathOf, type Resource } from '../discovery.ts'
 import {
@@ -368,9 +368,7 @@ function goOnWatching(invocation: Invocation, before: Watched): Ending {
   }
   const { now } = invocation.session.client
   const until = before.until ?? now + patience(invocation)
-  return now >= until
-    ? undefined
-    : goOn({ watched: { ...watched, until } } as unknown as Progress, Math.min(1000, until - now))
+  return now >= until ? undefined : goOn({ watched: { ...watched, until } }, Math.min(1000, until - now))
 }
 
 // ---- the command -----------------------------------------------------------------------------------
@@ -470,7 +468,7 @@ export const getCommand: Command = {
   run,
   follow: (invocation, progress) =>
     'raw' in progress
-      ? followRaw(invocation, progress.raw as unknown as RawWatch)
+      ? followRaw(invocation, progress.raw as RawWatch)
       : goOnWatching(invocation, (progress as { watched: Watched }).watched),
   complete: typeThenNames,
 }

@@ -36,7 +36,7 @@ function documentOf({ defaults, aliases }: Preferences, none: null | readonly []
     apiVersion: 'kubectl.config.k8s.io/v1beta1',
     defaults: defaults.length > 0 ? defaults.map((one) => ({ command: one.command, ...written(one) })) : none,
     aliases: aliases.length > 0 ? aliases.map(alias) : none,
-  } as unknown as TreeMap
+  }
 }
 
 const GENERATE = 'Would you like to generate a default kuberc file with recommended options? (y/N): '

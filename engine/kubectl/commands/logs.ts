@@ -9,7 +9,7 @@ import { goQuote } from '../../std/go-text.ts'
 import { restOf } from '../../std/rest-of.ts'
 import { type TreeMap, treeAt } from '../../std/tree.ts'
 import { awaitingPods } from '../awaiting-pods.ts'
-import { type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Ending, goOn, type Invocation } from '../command.ts'
 import { podThenContainer } from '../complete-values.ts'
 import { SELECTOR_FLAG } from '../flag-groups.ts'
 import { goTypeOf } from '../go-types.ts'
@@ -199,7 +199,7 @@ function readAll(invocation: Invocation, streams: readonly Stream[], selecting: 
     next.push(read)
   }
   if (!invocation.flags.on('follow') || next.every(({ done }) => done)) return undefined
-  return goOn({ streams: next, selecting } as unknown as Progress, 500)
+  return goOn({ streams: next, selecting }, 500)
 }
 
 function run(invocation: Invocation): Ending {

@@ -8,7 +8,7 @@
 import { goQuote } from '../../std/go-text.ts'
 import { isList, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
 import { awaitingPods } from '../awaiting-pods.ts'
-import type { Ending, Invocation, Progress } from '../command.ts'
+import type { Ending, Invocation } from '../command.ts'
 import { podThenPort } from '../complete-values.ts'
 import { anyPort, stay } from '../local-port.ts'
 import { POD_TIMEOUT_FLAG, podFor, podTimeoutProblem } from '../pods.ts'
@@ -145,7 +145,7 @@ function forward(session: Session, pod: TreeMap, pairs: readonly PortPair[]): En
   const problem = forwards.find(isRefusal) ?? connect(session, path)
   if (problem) return problem
   for (const one of forwards as readonly Forward[]) say(session, forwardText(one))
-  return stay({ forwards } as unknown as Progress)
+  return stay({ forwards })
 }
 
 export const portForwardCommand = awaitingPods({

@@ -7,7 +7,7 @@
  */
 import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import type { Credentials } from '../client.ts'
-import type { Command, Ending, Invocation, Progress } from '../command.ts'
+import type { Command, Ending, Invocation } from '../command.ts'
 import { klog } from '../discovery.ts'
 import { connectionOf } from '../kubeconfig.ts'
 import { anyPort, stay } from '../local-port.ts'
@@ -73,7 +73,7 @@ function run(invocation: Invocation): Ending {
     notMethods: isOpen ? [] : patterns(flags.text('reject-methods')),
   }
   say(session, `Starting to serve on ${flags.text('address')}:${apiPort.local}\n`)
-  return stay({ apiPort } as unknown as Progress)
+  return stay({ apiPort })
 }
 
 export const proxyCommand: Command = {

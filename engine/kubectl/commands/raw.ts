@@ -9,7 +9,7 @@ import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 import { isMap, type Tree } from '../../std/tree.ts'
-import { type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Ending, goOn, type Invocation } from '../command.ts'
 import { readFile } from '../paths.ts'
 import { isRefusal, refuse, refusedByServer } from '../refusal.ts'
 import { type Question, say, send, statusOf } from '../session.ts'
@@ -78,7 +78,7 @@ export function followRaw({ session }: Invocation, { place, until }: RawWatch): 
   const left = until - session.client.now
   if (left <= 0 || news.events.some(({ type }) => type === 'ERROR')) return undefined
   const { resourceVersion } = news.place
-  return goOn({ raw: { place: { ...place, resourceVersion }, until } } as unknown as Progress, Math.min(1000, left))
+  return goOn({ raw: { place: { ...place, resourceVersion }, until } }, Math.min(1000, left))
 }
 
 export function getRaw(invocation: Invocation, url: string): Ending {

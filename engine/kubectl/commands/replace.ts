@@ -7,7 +7,7 @@
 import type { Millis } from '../../std/time.ts'
 import { type TreeMap, withTreeAt } from '../../std/tree.ts'
 import type { FileContent } from '../client.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
 import { textAt } from '../describe/text.ts'
 import { pathOf } from '../discovery.ts'
 import { RECORD_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
@@ -164,7 +164,7 @@ function awaitEnd(invocation: Invocation, { left, until, stdin }: Forcing): Endi
     if (isRefusal(object) && isNotFound(object)) continue
     if (isRefusal(object)) return object
     if (session.client.now >= until) return refuse('timed out waiting for the condition')
-    return goOn({ left: left.slice(index), until, stdin } as unknown as Progress, 1000)
+    return goOn({ left: left.slice(index), until, stdin }, 1000)
   }
   return createNew({ ...invocation, session: { ...session, client: { ...session.client, stdin } } })
 }

@@ -5,7 +5,7 @@
  */
 
 import { type TreeMap, treeAt, withTreeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
 import { ALL_FLAG, RECORD_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
@@ -73,7 +73,7 @@ function waitOn({ session }: Invocation, { paths, until }: Awaited): Ending {
   if (left.length === 0) return undefined
   return session.client.now >= until
     ? refuse('timed out waiting for the condition')
-    : goOn({ awaited: { paths: left, until } } as unknown as Progress)
+    : goOn({ awaited: { paths: left, until } })
 }
 
 /** What is printed is what was found, with the new number in it where it was sent. */

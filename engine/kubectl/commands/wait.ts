@@ -240,7 +240,7 @@ function waitFor(
     return goOnWaiting(invocation, conditions, later < conditions.length ? { ...waiting, condition: later } : done)
   }
   if (now >= until) return given(timedOut(target))
-  return goOn({ waiting: { ...waiting, place: seen.place } } as unknown as Progress, Math.min(200, until - now))
+  return goOn({ waiting: { ...waiting, place: seen.place } }, Math.min(200, until - now))
 }
 
 const WEEK = 168 * 3_600_000

@@ -63,7 +63,7 @@ function installedIn(text: string, name: PackageName): Installed | undefined {
 export const packagesIn = (text: string): Packages =>
   Object.fromEntries(
     PACKAGES.map((name) => [name, installedIn(text, name) ?? { version: LATEST, isHeld: false }]),
-  ) as unknown as Packages
+  ) as Packages
 
 /** The version of a program on the machine whose files these are. */
 export function installedVersion(files: ShellFiles, name: PackageName): string {

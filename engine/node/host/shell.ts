@@ -19,19 +19,18 @@ import { filesBelow } from './files.ts'
 import { networkMounts } from './network-files.ts'
 import { logMounts } from './pod-logs.ts'
 
-const podLike = ({ name }: Machine): Pod =>
-  ({
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name, uid: HOST, resourceVersion: '', creationTimestamp: '' },
-    spec: {
-      nodeName: name,
-      hostNetwork: true,
-      hostPID: true,
-      dnsPolicy: 'Default',
-      containers: [{ name: HOST, securityContext: { privileged: true } }],
-    },
-  }) as unknown as Pod
+const podLike = ({ name }: Machine): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, uid: HOST, resourceVersion: '', creationTimestamp: '' },
+  spec: {
+    nodeName: name,
+    hostNetwork: true,
+    hostPID: true,
+    dnsPolicy: 'Default',
+    containers: [{ name: HOST, securityContext: { privileged: true } }],
+  },
+})
 
 const ALL_OF_IT: ContainerRecord = {
   id: HOST,

@@ -15,7 +15,7 @@ const ask = (desk: Desk, path: string): Answer =>
   askAs(desk, connectionFrom(desk, ADMIN) ?? connectionFrom(desk, KUBECONFIG) ?? { server: '' }, ['GET', path])
 
 export const configMapText = (desk: Desk, path: string, field: string): string =>
-  (ask(desk, path).body as unknown as Partial<ConfigMap>).data?.[field] ?? ''
+  (ask(desk, path).body as Partial<ConfigMap>).data?.[field] ?? ''
 
 export function wishesIn(text: string): ClusterWishes {
   const parsed = parseYaml(text)

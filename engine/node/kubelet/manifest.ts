@@ -59,7 +59,7 @@ function placed(turn: Turn, path: string, draft: Draft): Pod {
       annotations,
     },
     spec: { ...spec, nodeName: node, tolerations: [...(spec?.tolerations ?? []), EVERYWHERE] },
-  } as unknown as Pod
+  } as Pod
   return podKind.prepareCreate!(podKind.defaults!(pod), { now: turn.at.now, user: { name: '' } }) as Pod
 }
 

@@ -210,7 +210,7 @@ function conditionSince(
     lastTransitionTime: since,
     ...(draft.reason !== undefined && { reason: draft.reason }),
     ...(draft.message !== undefined && { message: draft.message }),
-  } as unknown as PodCondition
+  } as PodCondition
   lastMade.set(draft, made)
   return made
 }

@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncPod, for static pods), pkg/kubelet/pod/mirror_client.go
  */
-import { type Draft, keyFor } from '../../api/object.ts'
+import { keyFor } from '../../api/object.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import type { ClientFact } from '../../client/component.ts'
 import { MIRROR, uidOnMachine } from '../../kinds/core/pod/pod-state.ts'
@@ -86,7 +86,7 @@ function createMirror(turn: Turn, { metadata, spec }: Pod, node: Node): void {
     metadata: { ...others, name, namespace, annotations, ownerReferences: [owner] },
     spec,
   }
-  const ask = { verb: 'create', resource: 'pods', namespace: namespace!, name, body: body as unknown as Draft } as const
+  const ask = { verb: 'create', resource: 'pods', namespace: namespace!, name, body: body } as const
   turn.orders.push({ do: 'ask', ask, tag: `${ANSWER}${uid}` })
 }
 

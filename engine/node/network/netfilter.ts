@@ -86,7 +86,7 @@ function matches(rule: Rule, progress: Progress, chain: string, index: number): 
   if (rule.protocol && rule.protocol !== passing.protocol) return false
   if (!inRange(rule.destination, passing.destination) || !inRange(rule.source, passing.source)) return false
   return rule.matches.every((match) =>
-    (TESTS[match.match] as MatchTest<typeof match.match>)(match as never, progress, chain, index),
+    (TESTS[match.match] as MatchTest<typeof match.match>)(match, progress, chain, index),
   )
 }
 

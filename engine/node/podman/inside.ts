@@ -35,16 +35,15 @@ export interface Ran {
 const ADDRESS = '10.88.0.2'
 const NAME = 'main'
 
-const podFor = (id: string, environment: Readonly<Record<string, string>>): Pod =>
-  ({
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name: id.slice(0, 12), namespace: '', uid: id, resourceVersion: '', creationTimestamp: '' },
-    spec: {
-      enableServiceLinks: false,
-      containers: [{ name: NAME, env: Object.entries(environment).map(([name, value]) => ({ name, value })) }],
-    },
-  }) as unknown as Pod
+const podFor = (id: string, environment: Readonly<Record<string, string>>): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: id.slice(0, 12), namespace: '', uid: id, resourceVersion: '', creationTimestamp: '' },
+  spec: {
+    enableServiceLinks: false,
+    containers: [{ name: NAME, env: Object.entries(environment).map(([name, value]) => ({ name, value })) }],
+  },
+})
 
 function beginning(turn: Turn, pod: Pod, content: ImageContent, id: string): readonly [PodRecord, ContainerRecord] {
   const running: ContainerRecord = {

@@ -131,7 +131,7 @@ export function byTemplate(
   const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'error' }
   const out = orFault(() => {
     addTemplate(set, name, `{{range .}}${format}\n{{end}}`)
-    return execute(set, name, fromTree(told as unknown as Tree))
+    return execute(set, name, fromTree(told as Tree))
   })
   if (!isFault(out)) return { out }
   const problem = out.fault.replace(/map has no entry for key "(\w+)"/, "can't evaluate field $1 in type interface {}")

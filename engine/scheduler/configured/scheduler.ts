@@ -114,7 +114,7 @@ export function throughBinders([slice, orders]: Step, at: AtClient, call: Call):
   let next = slice
   const left = orders.flatMap((order) => {
     if (order.do !== 'ask' || order.ask.subresource !== 'binding') return order
-    const { target } = order.ask.body as unknown as Binding
+    const { target } = order.ask.body as Binding
     const bound = bindThrough(next, order.tag!, target.name, at, call)
     if (!bound) return order
     next = bound[0]

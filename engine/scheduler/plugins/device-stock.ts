@@ -11,7 +11,6 @@ import { grouped } from '../../std/grouped.ts'
 import { quantityOf } from '../../std/quantity.ts'
 import type { NodeFacts } from '../cache/node-facts.ts'
 import { selectsNode } from '../node-selecting.ts'
-import type { NodeSelector } from '../objects.ts'
 import type { Share } from './device-capacity.ts'
 
 /** A device with where it is. */
@@ -65,7 +64,7 @@ type Reach = Pick<Device, 'nodeName' | 'nodeSelector' | 'allNodes'>
 const reaches = ({ nodeName, nodeSelector, allNodes }: Reach, node: NodeFacts): boolean =>
   nodeName
     ? nodeName === node.name
-    : allNodes === true || (nodeSelector !== undefined && selectsNode(nodeSelector as unknown as NodeSelector, node))
+    : allNodes === true || (nodeSelector !== undefined && selectsNode(nodeSelector, node))
 
 /** What devices share is told in slices of its own, which concern everybody. */
 const concerns = ({ spec }: ResourceSlice, node: NodeFacts): boolean =>

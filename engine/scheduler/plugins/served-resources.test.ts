@@ -18,7 +18,7 @@ const pod = {
   },
 } as unknown as Pod
 
-const node = (others: object) => ({ allocatable: { others } }) as unknown as NodeFacts
+const node = (others: object) => ({ allocatable: { others } }) as NodeFacts
 
 /** As a real scheduler wrote it. */
 test('what begins before others have their devices uses those', () => {

@@ -6,7 +6,7 @@ const TELLING = ['client', 'machine', 'from', 'key', 'container', 'image', 'prob
 
 /** `request/arrived · deployment-controller · default/web` */
 export function factText(fact: Fact): string {
-  const fields = fact as unknown as Readonly<Record<string, unknown>>
+  const fields = fact as Readonly<Record<string, unknown>>
   const told = TELLING.map((name) => fields[name]).filter((value) => typeof value === 'string')
   const ask = fact.type === 'ask/arrived' ? [`${fact.ask.verb} ${fact.ask.resource}`] : []
   return [fact.type, ...told, ...ask].join(' · ')

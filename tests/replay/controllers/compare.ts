@@ -111,7 +111,7 @@ const UNRECORDED: Readonly<Record<string, (object: Readonly<Record<string, unkno
 function withoutUnrecorded(object: KubeObject): unknown {
   const { managedFields: _, resourceVersion: __, ...metadata } = object.metadata
   const recorded = { ...object, metadata }
-  return UNRECORDED[object.kind]?.(recorded as unknown as Readonly<Record<string, unknown>>) ?? recorded
+  return UNRECORDED[object.kind]?.(recorded) ?? recorded
 }
 
 /** What is always written, however empty, was left out of recorded Nodes. */

@@ -164,7 +164,7 @@ function serverFor(decision: Decision): ApiServer {
     ['widgets.example.com', widget(decision.current)],
     ...pods,
     ['horizontalpodautoscalers.autoscaling', scaler],
-  ] as unknown as readonly (readonly [string, KubeObject])[]
+  ] as readonly (readonly [string, KubeObject])[]
   const store = objects.reduce(
     (state, [resource, object]) => put(state, indexRules, resource, keyOf(object), object)[0],
     emptyStore(),

@@ -96,7 +96,7 @@ export const withMeasurements = (controller: Controller, tableAt: (now: Millis) 
       ...view,
       answerTo: answering(view, tableAt(view.now)),
       get(resource, of) {
-        return isCustomApi(resource, of) ? ({ metadata: { name: of } } as never) : get.call(this, resource, of)
+        return isCustomApi(resource, of) ? { metadata: { name: of } } : get.call(this, resource, of)
       },
     } as View
     return controller.reconcile(seeing, key, memory)

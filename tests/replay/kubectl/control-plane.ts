@@ -107,7 +107,7 @@ export class ControlPlane {
     const { revision } = storeOf(this.world)
     if (revision === this.#revision) return
     this.#revision = revision
-    this.#fakelet.look(listObjects(storeOf(this.world), 'pods') as unknown as readonly FakePod[])
+    this.#fakelet.look(listObjects(storeOf(this.world), 'pods') as readonly FakePod[])
   }
 
   /** Until nothing has changed in a namespace for 1.4 seconds; half a minute at most. */

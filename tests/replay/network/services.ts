@@ -378,10 +378,7 @@ function* diffDifferences(fixtures: Fixtures, before: ProxyView, after: ProxyVie
 }
 
 function* differences(fixtures: Fixtures, item: Item): Iterable<string> {
-  const pods = [
-    ...fixtures.pods,
-    ...item.objects.filter(({ kind }) => kind === 'Pod').map((pod) => pod as unknown as RecordedPod),
-  ]
+  const pods = [...fixtures.pods, ...item.objects.filter(({ kind }) => kind === 'Pod').map((pod) => pod as RecordedPod)]
   const views = item.stages.map((stage) => viewOf(fixtures, item, stage, pods))
   for (const [i, stage] of item.stages.entries()) {
     const next = item.stages[i + 1]?.pods

@@ -121,7 +121,7 @@ const viewOf = ({ store }: ApiServer): View =>
     get: (resource: string, key: string) => getObject(store, resource, key),
     list: (resource: string) => listObjects(store, resource),
     by: () => [],
-  }) as unknown as View
+  }) as View
 
 const MOST_LOOKS = 2
 

@@ -20,7 +20,7 @@ export function changedTo({ exchange, object }: Told, draft: Draft, mode: FieldV
   const { object: read, error } = readAs(served, draft, mode)
   if (error !== undefined) return internalError(error)
   const { managedFields } = exchange.object!.metadata
-  const decoded = { ...read, metadata: { ...(read.metadata as object), managedFields } } as unknown as KubeObject
+  const decoded = { ...read, metadata: { ...(read.metadata as object), managedFields } } as KubeObject
   const { trusted: _, ...asked } = request
   return { ...exchange, request: asked, object: resource.strategy.defaults?.(decoded as never) ?? decoded }
 }

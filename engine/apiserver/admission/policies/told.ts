@@ -51,7 +51,7 @@ export function operationOf({ request, object, old }: Exchange): Operation {
 /** What has no value yet is not told of. */
 function withoutBlanks(object: KubeObject): Draft {
   const metadata = Object.entries(object.metadata).filter(([, value]) => value !== '' && value !== undefined)
-  return { ...object, metadata: Object.fromEntries(metadata) } as unknown as Draft
+  return { ...object, metadata: Object.fromEntries(metadata) }
 }
 
 /** With all that people see, whoever writes. What has no uid yet has no names that follow from it. */

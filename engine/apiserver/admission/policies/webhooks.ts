@@ -193,7 +193,7 @@ function ask({ webhook, told, version, mayPatch }: Asked, at: AtServer): Reviewe
   )
   const review = { kind: 'AdmissionReview', apiVersion: VERSION, request: { uid, ...requestFor(told, version) } }
   const answer = reviewIn(callOf(webhook, JSON.stringify(review), store, at))
-  if ('fault' in answer) return answer as unknown as Fault
+  if ('fault' in answer) return answer
   const reviewed = answer.response as Reviewed | undefined
   const wrong = wrongWith(reviewed, uid, mayPatch)
   return wrong === undefined ? reviewed! : fault(`received invalid webhook response: ${wrong}`)
@@ -222,7 +222,7 @@ function versionFor(webhook: Webhook, told: Told): ServedKind | Status | undefin
 }
 
 function patched(told: Told, { patch = '' }: Reviewed): Exchange | Status | Fault {
-  const operations = parsed(textOfBase64(patch)) as unknown as readonly Operation[] | undefined
+  const operations = parsed(textOfBase64(patch)) as readonly Operation[] | undefined
   const begins = textOfBase64(patch).replace(/^\{/, '')[0]
   if (!operations)
     return fault(

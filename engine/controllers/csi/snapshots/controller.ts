@@ -148,9 +148,7 @@ function withClass(view: View, snapshot: Snapshot): readonly Command[] {
   }
   const usual = usualClass(view, snapshot)
   if (typeof usual !== 'string')
-    return oneStep(
-      patch(SNAPSHOTS, snapshot, 'merge', { spec: { volumeSnapshotClassName: usual.metadata.name } } as never),
-    )
+    return oneStep(patch(SNAPSHOTS, snapshot, 'merge', { spec: { volumeSnapshotClassName: usual.metadata.name } }))
   return fail(
     view,
     snapshot,
@@ -230,9 +228,7 @@ function letGo(view: View, snapshot: Snapshot): readonly Command[] {
       { do: 'retry' },
     ]
   if (content && content.metadata.annotations?.[BEING_DELETED] === undefined)
-    return oneStep(
-      patch(CONTENTS, content, 'merge', { metadata: { annotations: { [BEING_DELETED]: 'yes' } } } as never),
-    )
+    return oneStep(patch(CONTENTS, content, 'merge', { metadata: { annotations: { [BEING_DELETED]: 'yes' } } }))
   const goesToo = content?.spec.deletionPolicy === 'Delete'
   if (content && goesToo && !isDeleting(content)) return oneStep(remove(CONTENTS, content))
   const freed = withoutFinalizer(snapshot, AS_SOURCE)

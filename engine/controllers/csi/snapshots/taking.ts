@@ -25,8 +25,7 @@ export const HELD_CONTENT = 'snapshot.storage.kubernetes.io/volumesnapshotconten
 
 const NANOSECONDS = 1_000_000
 
-const tell = (content: SnapshotContent, status: object): Command =>
-  patchStatus(CONTENTS, content, 'merge', { status } as never)
+const tell = (content: SnapshotContent, status: object): Command => patchStatus(CONTENTS, content, 'merge', { status })
 
 function sizeOf(view: View, volumeHandle: string): number {
   const volumes = view.list<PersistentVolume>(VOLUMES)

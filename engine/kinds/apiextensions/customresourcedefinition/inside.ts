@@ -116,7 +116,7 @@ const SCHEMA: readonly Field[] = [
 ]
 
 export function printedSchema(schema: JSONSchemaProps): object {
-  return printedBy(SCHEMA)(schema as unknown as Props)
+  return printedBy(SCHEMA)(schema as Props)
 }
 
 /** What stands at the root beside a status of its own, which is looked at by itself. */

@@ -187,7 +187,7 @@ function printed(versions: readonly Version[], shared: readonly Part[]): readonl
   const common = shared.map(({ field }) => field)
   return versions.map((one) => {
     const own = Object.entries(one ?? {}).filter(([name]) => !common.includes(name as keyof Version))
-    return printedVersion(Object.fromEntries(own) as unknown as Version)
+    return printedVersion(Object.fromEntries(own) as Version)
   })
 }
 

@@ -23,7 +23,7 @@ const counted = ({ revision }: ControllerRevision): readonly Problem[] => notNeg
 
 /** `deployment.apps/web` */
 function ownerText(object: ControllerRevision): string {
-  const owner = controllerOf(object as never)
+  const owner = controllerOf(object)
   if (!owner) return NONE
   const group = owner.apiVersion.includes('/') ? `.${owner.apiVersion.split('/')[0]}` : ''
   return `${owner.kind.toLowerCase()}${group}/${owner.name}`

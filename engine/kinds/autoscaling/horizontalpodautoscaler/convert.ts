@@ -174,7 +174,7 @@ export function toFirstVersion(scaler: HorizontalPodAutoscaler): Old {
   return {
     ...scaler,
     apiVersion: 'autoscaling/v1',
-    metadata: withAnnotations(scaler as unknown as KubeObject, annotations),
+    metadata: withAnnotations(scaler, annotations),
     spec: { ...spec, ...(target !== undefined && { targetCPUUtilizationPercentage: target }) },
     status: {
       currentReplicas: 0,
@@ -184,7 +184,7 @@ export function toFirstVersion(scaler: HorizontalPodAutoscaler): Old {
         currentCPUUtilizationPercentage: used.current.averageUtilization,
       }),
     },
-  } as unknown as Old
+  }
 }
 
 const processorStatus = (averageUtilization: number): MetricStatus => ({

@@ -56,7 +56,7 @@ const positive: Check<string> = must(isPositiveAmount, 'must be positive')
 const TARGETS = ['Utilization', 'Value', 'AverageValue']
 
 const target: Check<Partial<MetricTarget>> = (value, path) => {
-  const type = value.type ?? ('' as never)
+  const type = value.type ?? ''
   return [
     ...(type ? FINE : [required(`${path}.type`, 'must specify a metric target type')]),
     ...(TARGETS.includes(type)
@@ -227,7 +227,7 @@ const fromZero: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas, metrics }, 
 
 const spec = all<HorizontalPodAutoscalerSpec>(
   bounds,
-  (value, path) => all(reference, groupVersion)(value.scaleTargetRef ?? ({} as never), `${path}.scaleTargetRef`),
+  (value, path) => all(reference, groupVersion)(value.scaleTargetRef ?? {}, `${path}.scaleTargetRef`),
   at('metrics', each(metric)),
   fromZero,
   at('behavior', all(at('scaleUp', rules), at('scaleDown', rules))),

@@ -50,7 +50,7 @@ const codes = (list: readonly number[] | null, operator: string, path: string) =
 
 const exitCodes =
   (containers: readonly string[]): Check<PodFailurePolicyOnExitCodesRequirement> =>
-  ({ operator = '' as never, containerName, values }, path) => {
+  ({ operator = '', containerName, values }, path) => {
     const said = 'must be one of the container or initContainer names in the pod template'
     return [
       ...chosen('In', 'NotIn')(operator, `${path}.operator`),

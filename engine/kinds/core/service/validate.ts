@@ -105,7 +105,7 @@ const portsOnce: Check<ServiceSpec> = ({ ports: list = [] }) => {
     nodePorts.add(key)
     return twice ? [duplicate(`spec.ports[${index}].nodePort`, nodePort)] : FINE
   })
-  const onService = list.flatMap(({ protocol = '' as never, port }, index) => {
+  const onService = list.flatMap(({ protocol = '', port }, index) => {
     const key = `${protocol} ${port}`
     const twice = own.has(key)
     own.add(key)

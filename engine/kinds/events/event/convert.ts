@@ -24,7 +24,7 @@ const renamed = (object: object, names: Readonly<Record<string, string>>): objec
   Object.fromEntries(Object.entries(object).map(([name, value]) => [names[name] ?? name, value]))
 
 export const toCoreEvent = (event: EventsV1Event): Event =>
-  ({ involvedObject: {}, ...renamed(event, NAMES), apiVersion: 'v1' }) as unknown as Event
+  ({ involvedObject: {}, ...renamed(event, NAMES), apiVersion: 'v1' }) as Event
 
 /** Here nobody says that there is no reporter, or no instance of it. */
 const withoutNobody = ({ reportingComponent, reportingInstance, ...event }: Event): object => ({
@@ -34,4 +34,4 @@ const withoutNobody = ({ reportingComponent, reportingInstance, ...event }: Even
 })
 
 export const toEventsV1 = (event: Event): EventsV1Event =>
-  ({ ...renamed(withoutNobody(event), OLD_NAMES), apiVersion: 'events.k8s.io/v1' }) as unknown as EventsV1Event
+  ({ ...renamed(withoutNobody(event), OLD_NAMES), apiVersion: 'events.k8s.io/v1' }) as EventsV1Event

@@ -26,7 +26,7 @@ export function editFirst(invocation: Invocation): Ending {
 }
 
 function editNext(invocation: Invocation, [first, ...left]: readonly Target[]): Ending {
-  return first && openEditor(invocation, [first.object], aboutTarget(first), { left } as unknown as Progress)
+  return first && openEditor(invocation, [first.object], aboutTarget(first), { left })
 }
 
 function createEdited(invocation: Invocation, targets: readonly Target[]): Refusal | undefined {
@@ -50,7 +50,7 @@ function createEdited(invocation: Invocation, targets: readonly Target[]): Refus
 }
 
 export function createAfterEdit(invocation: Invocation, progress: Progress, ended?: EndedProgram): Ending {
-  const { left } = progress as unknown as { readonly left: readonly Target[] }
+  const { left } = progress as { readonly left: readonly Target[] }
   return (
     afterEditor(invocation, progress, ended, (saved) => createEdited(invocation, saved)) ?? editNext(invocation, left)
   )

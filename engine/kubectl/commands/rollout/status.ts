@@ -7,7 +7,7 @@
 import { goQuote } from '../../../std/go-text.ts'
 import type { Millis } from '../../../std/time.ts'
 import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../../command.ts'
+import { type Command, type Ending, goOn, type Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
 import { listAt } from '../../describe/text.ts'
 import { groupKind } from '../../discovery.ts'
@@ -132,10 +132,7 @@ function goOnFollowing(invocation: Invocation, { places, until, refusals }: Foll
   if (isRefusal(seen)) return goOnFollowing(invocation, { places: rest, until, refusals: [...refusals, seen] })
   const { now } = invocation.session.client
   if (now >= until) return refuse('timed out waiting for the condition')
-  return goOn(
-    { following: { places: [seen, ...rest], until, refusals } } as unknown as Progress,
-    Math.min(200, until - now),
-  )
+  return goOn({ following: { places: [seen, ...rest], until, refusals } }, Math.min(200, until - now))
 }
 
 function run(invocation: Invocation): Ending {

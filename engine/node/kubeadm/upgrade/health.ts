@@ -47,7 +47,7 @@ const createJob: Step = (desk) => {
 
 const isDone = (desk: Desk): boolean => {
   const { body } = askAsAdmin(desk, ['GET', `${JOBS}/${desk.notes.job}`])
-  const { conditions = [] } = (body as unknown as Partial<Job>).status ?? {}
+  const { conditions = [] } = (body as Partial<Job>).status ?? {}
   return conditions.some(({ type, status }) => type === 'Complete' && status === 'True')
 }
 

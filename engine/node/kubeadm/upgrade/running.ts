@@ -34,7 +34,7 @@ export const kubeletsOf = (desk: Desk): readonly Running[] =>
 
 export function corednsVersion(desk: Desk): string {
   const { body } = askAsAdmin(desk, ['GET', '/apis/apps/v1/namespaces/kube-system/deployments/coredns'])
-  return tagOf((body as unknown as Partial<Deployment>).spec?.template.spec?.containers[0]?.image)
+  return tagOf((body as Partial<Deployment>).spec?.template.spec?.containers[0]?.image)
 }
 
 /** Of the API server that answers. */

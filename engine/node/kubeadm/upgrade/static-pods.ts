@@ -63,7 +63,7 @@ const begin: Step = (desk) => {
 /** The mirror tells which version of a manifest its kubelet runs. */
 function hashOf(desk: Desk, component: string): string {
   const { body } = askAsAdmin(desk, ['GET', `${SYSTEM}/pods/${component}-${machineName(desk)}`])
-  return (body as unknown as Partial<Pod>).metadata?.annotations?.[CONFIG_HASH] ?? ''
+  return (body as Partial<Pod>).metadata?.annotations?.[CONFIG_HASH] ?? ''
 }
 
 const replace =

@@ -51,7 +51,7 @@ const COMMANDS = {
   'test-service-account-issuer-discovery': issuerDiscovery,
   'test-webserver': testWebserver,
   webhook: admissionWebhook,
-} as unknown as Readonly<Record<string, NodeProgram>>
+} as Readonly<Record<string, NodeProgram>>
 
 const unknown = (name: string): NodeProgram => ({
   run: () => [null, { stderr: `Error: kubefold's agnhost does not know the command "${name}"\n`, exit: 1 }],

@@ -456,5 +456,5 @@ const RULES: Rules = {
 
 export function evaluate(filter: Filter, scope: Scope, spot: Spot, emit: Emit): void {
   if (++scope.session.steps > MOST_STEPS) throw problem('this program runs on and on; it was stopped')
-  ;(RULES[filter.is] as Rule<Filter['is']>)(filter as never, scope, spot, emit)
+  ;(RULES[filter.is] as Rule<Filter['is']>)(filter, scope, spot, emit)
 }
