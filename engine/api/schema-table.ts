@@ -5,11 +5,12 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/scheme.go
  * Left out: kinds and versions that v1.36 serves only when asked to (alpha and beta).
  */
-import { part } from '../std/part.ts'
+
 import { remembered } from '../std/remembered.ts'
 import type { ResourceName } from './object.ts'
 import generated from './schema.generated.json' with { type: 'json' }
 import type { Field, FieldType, ObjectType, ServedKind, Subresource, TypeName } from './schema.ts'
+import otherGroups from './schema-seldom.generated.json' with { type: 'json' }
 import { type Home, typeFromLine, typeNameOf } from './schema-text.ts'
 
 /** Types and enumerations by group and version: `core.v1`. */
@@ -25,19 +26,19 @@ export interface GeneratedSchema extends GeneratedTypes {
 
 const SCHEMA: GeneratedSchema = generated
 
-const seldom = part<GeneratedTypes>('schema')
+const OTHER_GROUPS: GeneratedTypes = otherGroups
 
 const groupVersionOf = (name: TypeName): string => name.slice(0, name.lastIndexOf('.'))
 
 /** Reads types of one of the two tables by name; null for one that is not in it. */
-function typesFrom(table: () => GeneratedTypes): (name: TypeName) => ObjectType | null {
+function typesFrom(table: GeneratedTypes): (name: TypeName) => ObjectType | null {
   /** Lines by type name, found without reading them. */
   const linesOf = once((groupVersion: string): ReadonlyMap<string, string> => {
-    const lines = table().types[groupVersion]?.split('\n') ?? []
+    const lines = table.types[groupVersion]?.split('\n') ?? []
     return new Map(lines.map((line) => [`${groupVersion}.${/^\w+/.exec(line)![0]}`, line]))
   })
   const homeOf = once((groupVersion: string): Home => {
-    const lines = table().enums[groupVersion]?.split('\n') ?? []
+    const lines = table.enums[groupVersion]?.split('\n') ?? []
     const enums = Object.fromEntries(lines.map((line) => line.split('|')).map(([name, ...values]) => [name, values]))
     return { groupVersion, version: groupVersion.slice(groupVersion.indexOf('.') + 1), enums }
   })
@@ -60,8 +61,8 @@ function once<T>(compute: (key: string) => T): (key: string) => T {
   }
 }
 
-const commonType = once(typesFrom(() => SCHEMA))
-const seldomType = typesFrom(seldom)
+const commonType = once(typesFrom(SCHEMA))
+const seldomType = typesFrom(OTHER_GROUPS)
 
 const findType = once((name: TypeName): ObjectType | null => commonType(name) ?? seldomType(name))
 
@@ -79,7 +80,7 @@ export function typeOf(name: TypeName): ObjectType {
 
 /** Names of all types. */
 export const allTypes = (): readonly TypeName[] =>
-  [SCHEMA, seldom()].flatMap(({ types }) =>
+  [SCHEMA, OTHER_GROUPS].flatMap(({ types }) =>
     Object.entries(types).flatMap(([groupVersion, text]) =>
       text.split('\n').map((line) => typeNameOf(line, groupVersion)),
     ),

@@ -2,13 +2,17 @@
  * What the store leaves out because it follows from the rest: who owns which field, and names that every Pod has for itself. People see
  * all of it, and what they write is kept as shortly as before.
  */
+
 import { equalJson } from '../api/equal.ts'
 import type { KubeObject } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
+import { getObject } from '../etcd/store.ts'
 import { withOwnNames, withoutOwnNames } from '../kinds/core/pod/own-names.ts'
+import type { Exchange } from './exchange.ts'
 import type { Resource } from './resources.ts'
-import { asServed, isPod, withOwnersSpelledOut } from './versions.ts'
+import { storedName } from './resources.ts'
+import { asServed, inStoredForm, isPod, withOwnersSpelledOut } from './versions.ts'
 
 export const spelledOut = <T extends KubeObject>(object: T): T =>
   isPod(object) ? (withOwnNames(object as KubeObject as Pod) as KubeObject as T) : object
@@ -31,3 +35,13 @@ function sharingWith(before: KubeObject | undefined, object: KubeObject): KubeOb
 /** What people write, as it is stored in place of what was there before. */
 export const inFewWords = (object: KubeObject, before: KubeObject | undefined): KubeObject =>
   isPod(object) ? sharingWith(before, withoutOwnNames(object as Pod) as KubeObject) : object
+
+/** A stored object as it is served to whoever sent a request. */
+export const asAnswered = <T extends KubeObject>({ request, resource, served }: Exchange, object: T): T =>
+  (request.trusted ? asServed : asSeen)(resource, served, object)
+
+/** Only people were shown what the store leaves out. */
+export function asStored({ resource, request, store, key }: Exchange, object: KubeObject): KubeObject {
+  const stored = inStoredForm(resource, object)
+  return request.trusted ? stored : inFewWords(stored, getObject(store, storedName(resource.name), key!))
+}

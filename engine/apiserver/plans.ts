@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/installer.go
  */
+
 import { isStatus } from '../api/status.ts'
 import type { Exchange, Stage } from './exchange.ts'
 import type { Verb } from './request.ts'
@@ -10,42 +11,44 @@ import type { ApiServer, AtServer } from './server.ts'
 import { accept } from './stages/accept.ts'
 import { admit, admitValidating } from './stages/admit.ts'
 import { answerCreated, answerDeleted, answerObject } from './stages/answer.ts'
+import { apply } from './stages/apply.ts'
 import { authorize } from './stages/authorize.ts'
 import { checkUid, checkVersion } from './stages/check-version.ts'
+import { decode as decodeStrictly } from './stages/decode.ts'
 import { checkPreconditions, remove } from './stages/delete.ts'
+import { deleteCollection } from './stages/delete-collection.ts'
 import { oncePerBody } from './stages/draft.ts'
 import { fill } from './stages/fill.ts'
 import { find, lookUp, mayCreate } from './stages/find.ts'
+import { forgetDisabled as dropDisabledFields } from './stages/forget-disabled.ts'
+import { checkListOptions, checkVersionAsked, list } from './stages/list.ts'
+import { checkOptions as checkAllOptions } from './stages/options.ts'
 import { own } from './stages/own.ts'
 import { patch } from './stages/patch.ts'
 import { insert, replace } from './stages/persist.ts'
 import { checkName, forgetSystemFields, placeInNamespace } from './stages/place.ts'
 import { identify, prepareCreate, prepareUpdate } from './stages/prepare.ts'
 import { understand } from './stages/understand.ts'
-import { requests } from './versions.ts'
+import { validateUpdate as validateChanged, validateCreate as validateNew } from './stages/validate.ts'
+import { warnOfOrphans as addOrphanWarning } from './stages/warn-of-orphans.ts'
+import { watch } from './stages/watch.ts'
 
 export type Plan = readonly Stage[]
-
-/** A stage of requests that only people and their programs send. */
-const late =
-  (name: keyof ReturnType<typeof requests>['STAGES']): Stage =>
-  (exchange, server, at) =>
-    requests().STAGES[name](exchange, server, at)
 
 const pass: Stage = (exchange) => exchange
 
 /** The cluster's own parts are trusted; for what people send there is a stage that looks at it. */
-const forPeople = (name: Parameters<typeof late>[0], otherwise: Stage = pass): Stage => {
-  const look = late(name)
-  return (exchange, server, at) => (exchange.request.trusted ? otherwise : look)(exchange, server, at)
-}
+const forPeople =
+  (look: Stage, otherwise: Stage = pass): Stage =>
+  (exchange, server, at) =>
+    (exchange.request.trusted ? otherwise : look)(exchange, server, at)
 
-const checkOptions = forPeople('checkOptions')
-const decode = forPeople('decode', accept)
-const forgetDisabled = forPeople('forgetDisabled')
-const warnOfOrphans = forPeople('warnOfOrphans')
-const validateCreate = forPeople('validateCreate')
-const validateUpdate = forPeople('validateUpdate')
+const checkOptions = forPeople(checkAllOptions)
+const decode = forPeople(decodeStrictly, accept)
+const forgetDisabled = forPeople(dropDisabledFields)
+const warnOfOrphans = forPeople(addOrphanWarning)
+const validateCreate = forPeople(validateNew)
+const validateUpdate = forPeople(validateChanged)
 
 /** From an object that lacks nothing but its identity to a stored one. */
 const CREATING: Plan = [identify, validateCreate, admitValidating, insert, answerCreated]
@@ -74,15 +77,15 @@ const creatingOrUpdating: Stage = (exchange, server, at) =>
   run(exchange.old ? UPDATING : CREATING_OTHERWISE, exchange, server, at)
 
 const patchOrApply: Stage = (exchange, server, at) =>
-  (exchange.request.patchType === 'apply' ? late('apply') : patch)(exchange, server, at)
+  (exchange.request.patchType === 'apply' ? apply : patch)(exchange, server, at)
 
 /** A patch that is to be merged. */
 const MERGING: Plan = [patchOrApply, decode, placeInNamespace, checkName, fill, creatingOrUpdating]
 
 export const PLANS: Readonly<Record<Verb, Plan>> = {
-  get: [authorize, understand, forPeople('checkVersionAsked'), find, answerObject],
-  list: [authorize, understand, late('checkListOptions'), late('list')],
-  watch: [authorize, understand, late('watch')],
+  get: [authorize, understand, forPeople(checkVersionAsked), find, answerObject],
+  list: [authorize, understand, checkListOptions, list],
+  watch: [authorize, understand, watch],
   create: [authorize, understand, checkOptions, draft, ...CREATING],
   update: [
     authorize,
@@ -99,14 +102,7 @@ export const PLANS: Readonly<Record<Verb, Plan>> = {
   ],
   patch: [authorize, understand, checkOptions, lookUp, ...MERGING],
   delete: [authorize, understand, warnOfOrphans, find, checkPreconditions, admit, remove, answerDeleted],
-  deletecollection: [
-    authorize,
-    understand,
-    warnOfOrphans,
-    late('checkListOptions'),
-    late('list'),
-    late('deleteCollection'),
-  ],
+  deletecollection: [authorize, understand, warnOfOrphans, checkListOptions, list, deleteCollection],
 }
 
 /** What a refused request has been warned of is said all the same. */

@@ -8,13 +8,9 @@ import { spelledOut } from '../api/apply/only-writer.ts'
 import type { KubeObject } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
-import { getObject } from '../etcd/store.ts'
 import { withLists } from '../kinds/core/pod/own-names.ts'
-import { part } from '../std/part.ts'
 import type { Exchange } from './exchange.ts'
-import { apiVersionOf, type Resource, shapeOf, storedName } from './resources.ts'
-
-export const requests = part<typeof import('./requests.ts')>('requests')
+import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 
 /** A stored object as it is served; the very same one where it is stored like that. */
 export function asServed<T extends KubeObject>({ strategy }: Resource, served: ServedKind, object: T): T {
@@ -37,18 +33,8 @@ export function withOwnersSpelledOut<T extends KubeObject>(served: ServedKind, o
   return entries === managedFields ? object : { ...object, metadata: { ...object.metadata, managedFields: entries } }
 }
 
-/** A stored object as it is served to whoever sent a request. */
-export const asAnswered = <T extends KubeObject>({ request, resource, served }: Exchange, object: T): T =>
-  (request.trusted ? asServed : requests().asSeen)(resource, served, object)
-
-const inStoredForm = ({ strategy }: Resource, object: KubeObject): KubeObject =>
+export const inStoredForm = ({ strategy }: Resource, object: KubeObject): KubeObject =>
   strategy.toStored ? strategy.toStored(object as never) : object
-
-/** Only people were shown what the store leaves out. */
-export function asStored({ resource, request, store, key }: Exchange, object: KubeObject): KubeObject {
-  const stored = inStoredForm(resource, object)
-  return request.trusted ? stored : requests().inFewWords(stored, getObject(store, storedName(resource.name), key!))
-}
 
 /** What a dry run answers: the object as it would have come back from the store. */
 export const asIfStored = ({ resource, served }: Exchange, object: KubeObject): KubeObject =>

@@ -130,8 +130,6 @@ export interface Controller {
   /** `source.component` of its Events; the name when absent. */
   readonly eventSource?: string
   readonly workers: number
-  /** Where this only stands for it until it is needed: the controller itself, which also says how it speaks. */
-  readonly whole?: () => Controller
   /** It asks the API server for what it looks at, instead of keeping a cache of it. */
   readonly readsLive?: true
   /** A program of its own, which only clusters in a cloud have. */

@@ -60,8 +60,7 @@ const speakers = new Map<string, Speaker>()
 function speakerOf(client: string): Speaker {
   const known = speakers.get(client)
   if (known) return known
-  const stands = definitionOf(client)
-  const { name, identity = name, ofServer, inCloud, eventSource = identity } = stands.whole?.() ?? stands
+  const { name, identity = name, ofServer, inCloud, eventSource = identity } = definitionOf(client)
   const program = ofServer ? 'kube-apiserver' : inCloud ? name : 'kube-controller-manager'
   const user = ofServer ? API_SERVER : controllerUser(identity)
   const speaker: Speaker = { user, userAgent: program, source: { component: eventSource, program } }

@@ -4,24 +4,59 @@
  *
  * Upstream: cmd/kube-controller-manager
  */
-import { EXISTENCE, PHASE, READINESS, SPEC } from '../client/aspects.ts'
+
 import { type Controller, CUSTOM } from '../client/controller.ts'
 import { bringsTemplates } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { alike } from '../std/alike.ts'
+import { definitionController } from './apiextensions/controller.ts'
+import { availabilityController } from './apiservice/controller.ts'
+import { bootstrapSigner, tokenCleaner } from './bootstrap/controller.ts'
+import { certificateController } from './certificates/controller.ts'
+import { cloudControllerManager } from './cloud/controller.ts'
+import { aggregationController } from './clusterroleaggregation/controller.ts'
+import { cronJobController } from './cronjob/controller.ts'
+import { diskDriver } from './csi/disk-driver.ts'
+import { localPathProvisioner } from './csi/local-path.ts'
+import { snapshotController } from './csi/snapshots/controller.ts'
+import { daemonSetController } from './daemon/controller.ts'
 import { deploymentController } from './deployment/controller.ts'
+import { disruptionController } from './disruption/controller.ts'
 import { endpointsController } from './endpoint/controller.ts'
 import { endpointSliceController } from './endpointslice/controller.ts'
 import { endpointSliceMirroringController } from './endpointslicemirroring/mirroring.ts'
+import { flowSchemaController } from './flowcontrol/controller.ts'
 import { garbageCollector } from './garbagecollector/controller.ts'
-import { claimsDevices, IN_CLOUD, late } from './late.ts'
+import { gatewayController } from './gateway/controller.ts'
+import { claimsDevices, skipWhileIdle } from './idle.ts'
+import { ingressController } from './ingress/controller.ts'
+import { jobController } from './job/controller.ts'
+import { namespaceController } from './namespace/controller.ts'
 import { nodeIpamController } from './nodeipam/controller.ts'
 import { nodeLifecycleController } from './nodelifecycle/controller.ts'
+import { horizontalPodAutoscalerController } from './podautoscaler/controller.ts'
 import { podGarbageCollector } from './podgc/controller.ts'
-import { NUMBERS, replicaSetController } from './replicaset/controller.ts'
-import { COUNTED, GIVING_BACK } from './resourcequota/counted.ts'
+import { replicaSetController } from './replicaset/controller.ts'
+import { replicationControllerController } from './replication/controller.ts'
+import { resourceClaimController } from './resourceclaim/controller.ts'
+import { resourceQuotaController } from './resourcequota/controller.ts'
+import { COUNTED } from './resourcequota/counted.ts'
 import { rootCaPublisher, serviceAccountController } from './serviceaccount/controller.ts'
+import { tokensController } from './serviceaccount/tokens-controller.ts'
+import { serviceRangeController } from './servicecidrs/controller.ts'
+import { statefulSetController } from './statefulset/controller.ts'
 import { taintEvictionController } from './tainteviction/controller.ts'
 import { ttlController } from './ttl/controller.ts'
+import { ttlAfterFinishedController } from './ttlafterfinished/controller.ts'
+import { policyStatusController } from './validatingadmissionpolicystatus/controller.ts'
+import { attachmentController } from './volume/attachdetach.ts'
+import { ephemeralVolumeController } from './volume/ephemeral.ts'
+import { expandController } from './volume/expand.ts'
+import { volumeBinder } from './volume/persistentvolume/controller.ts'
+import {
+  attributesProtectionController,
+  claimProtectionController,
+  volumeProtectionController,
+} from './volume/protection.ts'
 
 const CLAIMS = 'persistentvolumeclaims'
 const VOLUMES = 'persistentvolumes'
@@ -29,44 +64,40 @@ const VOLUMES = 'persistentvolumes'
 export const controllers: readonly Controller[] = alike<Controller>([
   deploymentController,
   replicaSetController,
-  late('daemon-set-controller', 2, 'daemonsets.apps', {
+  skipWhileIdle(daemonSetController, 'daemonsets.apps', {
     owner: 'DaemonSet',
     owned: ['pods'],
     any: ['nodes'],
   }),
-  late('statefulset-controller', 5, 'statefulsets.apps', { owner: 'StatefulSet', owned: ['pods'] }),
-  late('disruption-controller', 1, 'poddisruptionbudgets.policy', { any: ['pods'] }),
-  late('job-controller', 5, 'jobs.batch', { owner: 'Job', owned: ['pods'] }),
-  late('certificate-controller', 5, 'certificatesigningrequests.certificates.k8s.io'),
-  late('validatingadmissionpolicy-status-controller', 5, 'validatingadmissionpolicies.admissionregistration.k8s.io'),
-  late('ttl-after-finished-controller', 5, 'jobs.batch'),
-  late('horizontal-pod-autoscaler', 5, 'horizontalpodautoscalers.autoscaling', { asksBeyond: true }),
-  late('cronjob-controller', 5, 'cronjobs.batch', { owner: 'CronJob', owned: ['jobs.batch'] }),
-  late('replication-controller', 5, 'replicationcontrollers', {
+  skipWhileIdle(statefulSetController, 'statefulsets.apps', { owner: 'StatefulSet', owned: ['pods'] }),
+  skipWhileIdle(disruptionController, 'poddisruptionbudgets.policy', { any: ['pods'] }),
+  skipWhileIdle(jobController, 'jobs.batch', { owner: 'Job', owned: ['pods'] }),
+  skipWhileIdle(certificateController, 'certificatesigningrequests.certificates.k8s.io'),
+  skipWhileIdle(policyStatusController, 'validatingadmissionpolicies.admissionregistration.k8s.io'),
+  skipWhileIdle(ttlAfterFinishedController, 'jobs.batch'),
+  skipWhileIdle(horizontalPodAutoscalerController, 'horizontalpodautoscalers.autoscaling'),
+  skipWhileIdle(cronJobController, 'cronjobs.batch', { owner: 'CronJob', owned: ['jobs.batch'] }),
+  skipWhileIdle(replicationControllerController, 'replicationcontrollers', {
     owner: 'ReplicationController',
     owned: ['pods'],
-    goesBy: { pods: NUMBERS },
   }),
-  late('persistent-volume-binder', 2, CLAIMS, { always: [VOLUMES] }),
-  late('expand-controller', 10, CLAIMS),
-  late('attachdetach-controller', 10, VOLUMES, {
+  skipWhileIdle(volumeBinder, CLAIMS, { always: [VOLUMES] }),
+  skipWhileIdle(expandController, CLAIMS),
+  skipWhileIdle(attachmentController, VOLUMES, {
     any: ['pods', 'nodes', CLAIMS, 'volumeattachments.storage.k8s.io'],
-    goesBy: { pods: EXISTENCE | SPEC | PHASE },
   }),
-  late('local-path-provisioner', 4, CLAIMS, {
+  skipWhileIdle(localPathProvisioner, CLAIMS, {
     always: [VOLUMES],
   }),
-  late('disk-driver', 4, 'csidrivers.storage.k8s.io', {
+  skipWhileIdle(diskDriver, 'csidrivers.storage.k8s.io', {
     any: ['pods', CLAIMS, VOLUMES, 'volumeattachments.storage.k8s.io'],
-    goesBy: { pods: EXISTENCE | SPEC | PHASE | READINESS },
   }),
-  late('snapshot-controller', 10, 'customresourcedefinitions.apiextensions.k8s.io', { any: [CUSTOM, CLAIMS] }),
-  late('ephemeral-volume-controller', 10, 'pods', {
+  skipWhileIdle(snapshotController, 'customresourcedefinitions.apiextensions.k8s.io', { any: [CUSTOM, CLAIMS] }),
+  skipWhileIdle(ephemeralVolumeController, 'pods', {
     only: bringsTemplates,
     always: [CLAIMS],
-    goesBy: { pods: EXISTENCE },
   }),
-  late('resource-claim-controller', 50, 'pods', {
+  skipWhileIdle(resourceClaimController, 'pods', {
     only: claimsDevices,
     always: ['resourceclaims.resource.k8s.io'],
   }),
@@ -78,34 +109,33 @@ export const controllers: readonly Controller[] = alike<Controller>([
   taintEvictionController,
   ttlController,
   podGarbageCollector,
-  late('namespace-controller', 10, 'namespaces', { deleted: true, readsLive: true }),
+  skipWhileIdle(namespaceController, 'namespaces', { deleted: true }),
   serviceAccountController,
   rootCaPublisher,
-  late('pvc-protection-controller', 1, CLAIMS, { deleted: true, any: ['pods'], goesBy: { pods: EXISTENCE } }),
-  late('pv-protection-controller', 1, VOLUMES, { deleted: true }),
-  late('volumeattributesclass-protection-controller', 1, 'volumeattributesclasses.storage.k8s.io', {
+  skipWhileIdle(claimProtectionController, CLAIMS, { deleted: true, any: ['pods'] }),
+  skipWhileIdle(volumeProtectionController, VOLUMES, { deleted: true }),
+  skipWhileIdle(attributesProtectionController, 'volumeattributesclasses.storage.k8s.io', {
     deleted: true,
     any: [VOLUMES, CLAIMS],
   }),
-  late('availability-controller', 5, 'apiservices.apiregistration.k8s.io', {
+  skipWhileIdle(availabilityController, 'apiservices.apiregistration.k8s.io', {
     any: ['services', 'endpointslices.discovery.k8s.io'],
-    asksBeyond: true,
   }),
-  late('definition-controller', 1, 'customresourcedefinitions.apiextensions.k8s.io'),
-  late('flow-schema-controller', 1, 'flowschemas.flowcontrol.apiserver.k8s.io', {
+  skipWhileIdle(definitionController, 'customresourcedefinitions.apiextensions.k8s.io'),
+  skipWhileIdle(flowSchemaController, 'flowschemas.flowcontrol.apiserver.k8s.io', {
     always: ['prioritylevelconfigurations.flowcontrol.apiserver.k8s.io'],
   }),
-  late('resourcequota-controller', 5, 'resourcequotas', { any: COUNTED, goesBy: GIVING_BACK }),
-  late('serviceaccount-token-controller', 5, 'secrets', {
+  skipWhileIdle(resourceQuotaController, 'resourcequotas', { any: COUNTED }),
+  skipWhileIdle(tokensController, 'secrets', {
     any: ['serviceaccounts'],
   }),
-  late('bootstrap-signer', 1, 'secrets', { any: ['configmaps'] }),
-  late('token-cleaner', 1, 'secrets'),
-  late('service-cidrs-controller', 5, 'servicecidrs.networking.k8s.io', { any: ['ipaddresses.networking.k8s.io'] }),
-  late('clusterrole-aggregation-controller', 5, 'clusterroles.rbac.authorization.k8s.io'),
-  late('cloud-controller-manager', 4, 'nodes', { ...IN_CLOUD, always: ['services'] }),
-  late('ingress-controller', 1, 'ingresses.networking.k8s.io', { any: ['services'] }),
-  late('gateway-controller', 1, 'customresourcedefinitions.apiextensions.k8s.io', {
+  skipWhileIdle(bootstrapSigner, 'secrets', { any: ['configmaps'] }),
+  skipWhileIdle(tokenCleaner, 'secrets'),
+  skipWhileIdle(serviceRangeController, 'servicecidrs.networking.k8s.io', { any: ['ipaddresses.networking.k8s.io'] }),
+  skipWhileIdle(aggregationController, 'clusterroles.rbac.authorization.k8s.io'),
+  skipWhileIdle(cloudControllerManager, 'nodes', { always: ['services'] }),
+  skipWhileIdle(ingressController, 'ingresses.networking.k8s.io', { any: ['services'] }),
+  skipWhileIdle(gatewayController, 'customresourcedefinitions.apiextensions.k8s.io', {
     any: [CUSTOM, 'services', 'secrets', 'namespaces', 'deployments.apps'],
   }),
   garbageCollector,

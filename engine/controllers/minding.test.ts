@@ -8,7 +8,6 @@ import { minds } from '../client/informed.ts'
 import { viewOf } from '../client/view.ts'
 import type { LoggedChange } from '../etcd/store.ts'
 import { emptyStore, put, type Store } from '../etcd/store.ts'
-import '../parts/controllers.ts'
 import { controllers } from './index.ts'
 
 const metadata = { name: 'a', namespace: 'demo', uid: 'a', creationTimestamp: '00:00', resourceVersion: '1' }

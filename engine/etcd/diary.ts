@@ -7,7 +7,6 @@
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { BriefEvent } from '../kinds/core/event/brief.ts'
 import { type Sayings, withSaying } from '../kinds/core/event/sayings.ts'
-import { part } from '../std/part.ts'
 import { rememberedByText } from '../std/remembered.ts'
 import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import { instantOf } from '../std/time.ts'
@@ -34,9 +33,6 @@ export interface SaidChange {
   readonly before?: BriefEvent
   readonly after: BriefEvent
 }
-
-/** Whoever looks at whole Events. */
-export const readDiary = part<typeof import('./read-diary.ts')>('events')
 
 const NO_PAGES: DiaryPages = emptySorted()
 

@@ -9,8 +9,9 @@
  * Left out: values as bytes, transactions over several keys, leases of etcd (Events expire by the server's own clock),
  * compaction by age: the history keeps the last ten thousand changes.
  */
-import type { StoredObject } from '../api/resource-types.ts'
+
 import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
+import type { StoredObject } from '../api/resource-types.ts'
 import type { BriefEvent } from '../kinds/core/event/brief.ts'
 import { remembered } from '../std/remembered.ts'
 import {
@@ -31,7 +32,8 @@ import {
 } from '../std/sorted.ts'
 import { type Parts, partsBetween, visitDifferences } from '../std/sorted-differences.ts'
 import { type ChangeLog, EMPTY_LOG, latestChanges, logSize, withChange } from './change-log.ts'
-import { type Diary, EMPTY_DIARY, EVENTS, readDiary, type SaidChange, withBrief } from './diary.ts'
+import { type Diary, EMPTY_DIARY, EVENTS, type SaidChange, withBrief } from './diary.ts'
+import { eventAt, eventAtLength, subjectOf, visitEvents, withEvent } from './read-diary.ts'
 
 export interface LoggedChange {
   readonly revision: number
@@ -115,7 +117,9 @@ export function isAsSeen(store: Store, seen: Seen): boolean {
 }
 
 export const getObject = <R extends ResourceName>(store: Store, resource: R, key: Key): StoredObject<R> | undefined =>
-(  resource === EVENTS ? readDiary().eventAt(store.diary, key) : getSorted(collectionOf(store, resource).objects, key)) as StoredObject<R> | undefined
+  (resource === EVENTS ? eventAt(store.diary, key) : getSorted(collectionOf(store, resource).objects, key)) as
+    | StoredObject<R>
+    | undefined
 
 /** `'/'` is the character before `'0'`: the keys of a namespace are those from `ns/` to `ns0`. */
 const namespaceRange = (namespace: string): readonly [Key, Key] => [`${namespace}/`, `${namespace}0`]
@@ -125,7 +129,7 @@ type Visit = (object: KubeObject, key: Key) => boolean
 /** Visits objects with `from <= key < to` in the order of their keys, as etcd lists them, until `visit` returns false. */
 const visitObjects = (store: Store, resource: ResourceName, visit: Visit, from?: Key, to?: Key): boolean =>
   resource === EVENTS
-    ? readDiary().visitEvents(store.diary, visit, from, to)
+    ? visitEvents(store.diary, visit, from, to)
     : visitSorted(collectionOf(store, resource).objects, visit, from, to)
 
 export function objectsBetween(store: Store, resource: ResourceName, from?: Key, to?: Key): readonly KubeObject[] {
@@ -134,8 +138,14 @@ export function objectsBetween(store: Store, resource: ResourceName, from?: Key,
   return objects
 }
 
-export const listObjects = <R extends ResourceName>(store: Store, resource: R, namespace?: string): readonly StoredObject<R>[] =>
-(  namespace ? objectsBetween(store, resource, ...namespaceRange(namespace)) : objectsBetween(store, resource)) as readonly StoredObject<R>[]
+export const listObjects = <R extends ResourceName>(
+  store: Store,
+  resource: R,
+  namespace?: string,
+): readonly StoredObject<R>[] =>
+  (namespace
+    ? objectsBetween(store, resource, ...namespaceRange(namespace))
+    : objectsBetween(store, resource)) as readonly StoredObject<R>[]
 
 export interface Page {
   readonly objects: readonly KubeObject[]
@@ -309,8 +319,8 @@ function changed(
 ): Store {
   const { revision, collections, diary } = store
   if (resource === EVENTS) {
-    const change = changeOf(revision + 1, resource, told, readDiary().eventAt(diary, told), object)
-    return after(store, change, collections, readDiary().withEvent(diary, told, object))
+    const change = changeOf(revision + 1, resource, told, eventAt(diary, told), object)
+    return after(store, change, collections, withEvent(diary, told, object))
   }
   const collection = collectionOf(store, resource)
   const key = keyInSorted(collection.objects, told)
@@ -368,7 +378,6 @@ export function remove(store: Store, rules: IndexRules, resource: ResourceName, 
 
 /** Remembered, so that whoever looks again finds the very same change. */
 const spelledOut = remembered(({ revision, about, before, after: now }: SaidChange): LoggedChange => {
-  const { eventAtLength, subjectOf } = readDiary()
   const subject = subjectOf(about)
   const event = eventAtLength(now, subject)
   return changeOf(revision, EVENTS, keyOf(event), before && eventAtLength(before, subject), event)
@@ -400,7 +409,7 @@ export function storeAt(store: Store, resource: ResourceName, revision: number):
     return {
       ...store,
       revision,
-      diary: changes.reduce((diary, { key, before }) => readDiary().withEvent(diary, key, before), store.diary),
+      diary: changes.reduce((diary, { key, before }) => withEvent(diary, key, before), store.diary),
     }
   let { objects } = collectionOf(store, resource)
   for (const { key, before } of changes) objects = before ? setSorted(objects, key, before) : deleteSorted(objects, key)

@@ -1,6 +1,5 @@
 /** kubectl in a container. Needed when a script there runs it. */
 import * as kubectl from '../images/kubectl.ts'
 import { bringPart } from '../std/part.ts'
-import './requests.ts'
 
 bringPart('kubectl', kubectl)

@@ -1,6 +1,5 @@
 /** Terminals: the shell with its commands, kubectl, and the API server's HTTP door that it speaks to. Needed when somebody types. */
 import * as person from '../cluster/terminal/person.ts'
 import { bringPart } from '../std/part.ts'
-import './requests.ts'
 
 bringPart('person', person)

@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/scheduler/schedule_one.go (schedulePod)
  */
+
 import { getSorted } from '../std/sorted.ts'
 import { placesOf } from './cache/places.ts'
 import type { Snapshot } from './cache/snapshot.ts'
@@ -11,8 +12,7 @@ import { rememberingTallies } from './cache/tally.ts'
 import { searchOrder } from './cache/zones.ts'
 import type { Incoming } from './incoming.ts'
 import type { Judge, Verdict } from './judging.ts'
-import { seldom } from './late.ts'
-import { type Nominations, type Supposing, supposing } from './nominations.ts'
+import { type Nominations, regarding, type Supposing, supposing } from './nominations.ts'
 import type { Cluster, Surroundings } from './plugin.ts'
 import { precedentFor, setPrecedent } from './precedent.ts'
 import type { Profile } from './profile.ts'
@@ -140,7 +140,7 @@ export function attempt(situation: Situation, incoming: Incoming, way: Way = rem
   if (again) return again
   const judge = way.judge(profile, incoming, cluster)
   if ('refusal' in judge) return refusedBeforehand(start, judge)
-  const verdict = isPromised ? seldom().regarding(nominations, judge, profile, incoming, cluster, way) : judge.verdict
+  const verdict = isPromised ? regarding(nominations, judge, profile, incoming, cluster, way) : judge.verdict
   const chosen = (found: Found, next: number): Fit => {
     const slot = chooseBest(profile, judge, found.feasible)
     return { fits: true, node: cluster.places[slot]!.facts.name, slot, found, start: next }

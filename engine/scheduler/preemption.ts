@@ -21,8 +21,19 @@ import type { Verdict } from './judging.ts'
 import { nominees, verdictSupposing, verdictWithNominees } from './nominations.ts'
 import type { Pod } from './objects.ts'
 import type { Cluster } from './plugin.ts'
-import { isRefusal, type Refusal, unresolvable } from './refusal.ts'
-import { whyInVain } from './room.ts'
+import { countReasons, isRefusal, noNodesText, type Refusal, tallyOfReasons, unresolvable } from './refusal.ts'
+
+const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
+
+const NOBODY: ReadonlyMap<number, Refusal> = new Map()
+
+/** What is said when nobody could leave; `refusals` are of nodes where it was tried. */
+export function whyInVain(nodes: number, refusals = NOBODY): string {
+  const counts = new Map<string, number>()
+  for (const refusal of refusals.values()) countReasons(counts, refusal, 1)
+  countReasons(counts, NOT_HELPFUL, nodes - refusals.size)
+  return noNodesText(nodes, tallyOfReasons(counts))
+}
 
 export interface Budget extends KubeObject {
   readonly spec?: { readonly selector?: LabelSelector }

@@ -1,12 +1,3 @@
-/**
- * Which plugins a scheduler runs, in which order and with which weight. The order decides whose refusal is told when
- * several plugins object; the weights decide what counts most among nodes that nobody refused.
- *
- * Upstream: pkg/scheduler/apis/config/v1/default_plugins.go, pkg/scheduler/framework/runtime/framework.go
- * Left out: DefaultBinder as a choice, queue sort other than by priority.
- */
-import type { Configuration } from './configuration.ts'
-import { configured } from './late.ts'
 import type { AnyPlugin } from './plugin.ts'
 import { dynamicResources } from './plugins/dynamic-resources.ts'
 import { imageLocality } from './plugins/image-locality.ts'
@@ -110,18 +101,3 @@ export function profileOfPlugins(
 }
 
 export type Profiles = ReadonlyMap<string, Profile>
-
-function defaultProfiles(): Profiles {
-  const plugins = DEFAULT.flatMap(({ make, weight = 1 }) => (make ? { plugin: make({}), weight } : []))
-  const lineup = { everywhere: plugins, filtering: plugins, scoring: plugins, postFilters: POST_FILTERS }
-  return new Map([[DEFAULT_SCHEDULER, profileOfPlugins(DEFAULT_SCHEDULER, 0, lineup)]])
-}
-
-let byDefault: Profiles | undefined
-
-/** The profiles by the name that Pods choose them by (`spec.schedulerName`). */
-export function profilesOf(configuration: Configuration | undefined): Profiles {
-  if (configuration) return configured().profilesOf(configuration)
-  byDefault ??= defaultProfiles()
-  return byDefault
-}

@@ -13,7 +13,7 @@ import { deleteSorted, getSorted, type Sorted, setSorted, sortedValues } from '.
 import { type Millis, minutes, seconds } from '../std/time.ts'
 import type { Situation, Unfit } from './attempt.ts'
 import { factsOfNode } from './cache/snapshot.ts'
-import { bindingFailed } from './cycle.ts'
+import { bindingFailed } from './failure.ts'
 import type { Incoming } from './incoming.ts'
 import type { Pod } from './objects.ts'
 import { bind, nominate, type Orders, patchStatus, reservationTag } from './orders.ts'

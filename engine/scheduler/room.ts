@@ -4,24 +4,12 @@
  *
  * Upstream: pkg/scheduler/framework/preemption/preemption.go
  */
+
 import type { AtScheduler } from './advice.ts'
 import { remembering, type Situation, type Unfit } from './attempt.ts'
 import type { Incoming } from './incoming.ts'
-import { seldom } from './late.ts'
 import type { Budget, Preemption } from './preemption.ts'
-import { countReasons, noNodesText, type Refusal, tallyOfReasons, unresolvable } from './refusal.ts'
-
-const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
-
-const NOBODY: ReadonlyMap<number, Refusal> = new Map()
-
-/** What is said when nobody could leave; `refusals` are of nodes where it was tried. */
-export function whyInVain(nodes: number, refusals = NOBODY): string {
-  const counts = new Map<string, number>()
-  for (const refusal of refusals.values()) countReasons(counts, refusal, 1)
-  countReasons(counts, NOT_HELPFUL, nodes - refusals.size)
-  return noNodesText(nodes, tallyOfReasons(counts))
-}
+import { preempt, whyInVain } from './preemption.ts'
 
 const isPlainlyInVain = ({ spec, status }: Incoming['pod'], { verdicts }: Unfit): boolean =>
   spec.preemptionPolicy !== 'Never' &&
@@ -31,5 +19,5 @@ const isPlainlyInVain = ({ spec, status }: Incoming['pod'], { verdicts }: Unfit)
 export function makeRoom(situation: Situation, incoming: Incoming, unfit: Unfit, at: AtScheduler): Preemption {
   if (isPlainlyInVain(incoming.pod, unfit)) return { says: whyInVain(situation.snapshot.facts.size), eligible: true }
   const budgets = situation.view.list<Budget>('poddisruptionbudgets.policy')
-  return seldom().preempt(situation, incoming, unfit, remembering, budgets, at)
+  return preempt(situation, incoming, unfit, remembering, budgets, at)
 }

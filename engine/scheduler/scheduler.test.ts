@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import '../parts/crowded.ts'
 import type { Key, KubeObject } from '../api/object.ts'
 import type { ClientFact } from '../client/component.ts'
 import type { Change, View } from '../client/controller.ts'

@@ -5,6 +5,7 @@
  *
  * Upstream: pkg/scheduler
  */
+
 import type { Key, ResourceName } from '../api/object.ts'
 import { isFailure } from '../api/status.ts'
 import type { AtClient, ClientFact, Component } from '../client/component.ts'
@@ -12,13 +13,15 @@ import type { View } from '../client/controller.ts'
 import { grainOf } from '../client/grain.ts'
 import { getSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
-import { bindingFailed, runCycle } from './cycle.ts'
+import { runCycle } from './cycle.ts'
+import { evictionAnswered } from './eviction.ts'
 import type { Clock, SchedulerFact } from './fact.ts'
-import { belongings, seldom } from './late.ts'
+import { bindingFailed } from './failure.ts'
 import { isNews, LEARNED, learn } from './news.ts'
 import type { Pod } from './objects.ts'
 import { type Orders, preemptorOf, recordScheduled, reservingPodOf } from './orders.ts'
 import { type QueuedPod, rested, waitingPods } from './queue.ts'
+import { reservationAnswered as onReservationWritten, reservationChecked, reservationFailed } from './reserving.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
 import { requeue } from './waking.ts'
 
@@ -88,8 +91,8 @@ function bindingAnswered(slice: Scheduler, key: Key, { status }: Arrived, view: 
 /** What a Pod needs before it is bound was written, or not. */
 const reservationAnswered = (slice: Scheduler, key: Key, { status, object }: Arrived, view: View): Step =>
   isFailure(status)
-    ? belongings().reservationFailed(slice, key, status.message ?? '', view)
-    : belongings().reservationAnswered(slice, key, object, view)
+    ? reservationFailed(slice, key, status.message ?? '', view)
+    : onReservationWritten(slice, key, object, view)
 
 const answer: Handle<Arrived> = (slice, fact, { view }) => {
   const reserving = reservingPodOf(fact.tag)
@@ -97,7 +100,7 @@ const answer: Handle<Arrived> = (slice, fact, { view }) => {
   const preemptor = preemptorOf(fact.tag)
   return preemptor === undefined
     ? bindingAnswered(slice, fact.tag, fact, view)
-    : seldom().evictionAnswered(slice, preemptor, view)
+    : evictionAnswered(slice, preemptor, view)
 }
 
 // ---- which facts it needs next ----
@@ -131,7 +134,7 @@ export function withAlarms(step: Step, just: string, now: Millis): Step {
 function happen(slice: Scheduler, fact: SchedulerFact | ClientFact, at: AtClient): Step {
   if (fact.type === 'changes/delivered') return hear(slice, fact, at)
   if (fact.type === 'response/arrived') return answer(slice, fact, at)
-  if (fact.type === 'reservation/checked') return belongings().reservationChecked(slice, fact.pod, at.view)
+  if (fact.type === 'reservation/checked') return reservationChecked(slice, fact.pod, at.view)
   return OWN[fact.type](slice, fact, at)
 }
 

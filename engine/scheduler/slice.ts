@@ -1,14 +1,15 @@
 /**
  * The scheduler's part of the world: what it knows, who waits, and what it has promised. Plain data.
  */
+
 import type { Key } from '../api/object.ts'
 import { emptySorted, type Sorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
 import { emptySnapshot, type Snapshot } from './cache/snapshot.ts'
 import type { Configuration } from './configuration.ts'
+import { backoffOf } from './configured/profiles.ts'
 import type { Ranking } from './configured/ranking.ts'
 import type { Clock } from './fact.ts'
-import { configured } from './late.ts'
 import type { Nominations } from './nominations.ts'
 import { type BackoffLimits, EMPTY_QUEUE, type Queue } from './queue.ts'
 import type { Reservation } from './reserving.ts'
@@ -57,4 +58,4 @@ export const newScheduler = (configuration?: Configuration): Scheduler => ({
 const BACKOFF: BackoffLimits = { first: seconds(1), longest: seconds(10) }
 
 export const backoffLimits = ({ configuration }: Pick<Scheduler, 'configuration'>): BackoffLimits =>
-  configuration ? configured().backoffOf(configuration, BACKOFF) : BACKOFF
+  configuration ? backoffOf(configuration, BACKOFF) : BACKOFF

@@ -4,14 +4,16 @@
  *
  * Upstream: pkg/scheduler/backend/queue/scheduling_queue.go
  */
+
 import type { View } from '../client/controller.ts'
 import { hasSorted } from '../std/sorted.ts'
 import { type Event, eventName, type News } from './event.ts'
-import { belongings } from './late.ts'
 import type { Pod } from './objects.ts'
 import type { AnyPlugin } from './plugin.ts'
+import { withDevices } from './plugins/devices.ts'
 import { claimsDevices } from './plugins/dynamic-resources.ts'
-import { DEFAULT_PREEMPTION, type Profile, profilesOf } from './profile.ts'
+import { DEFAULT_PREEMPTION, type Profile } from './profile.ts'
+import { profilesOf } from './profiles.ts'
 import { isBackingOff, type Line, type Queue, type QueuedPod, waitingPods, withPod } from './queue.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
 
@@ -21,7 +23,7 @@ export function profileOf(
   pod: Pod,
 ): Profile | undefined {
   const profile = profilesOf(configuration).get(pod.spec.schedulerName ?? 'default-scheduler')
-  return profile && (classes || claimsDevices(pod)) ? belongings().withDevices(profile, pod) : profile
+  return profile && (classes || claimsDevices(pod)) ? withDevices(profile, pod) : profile
 }
 
 const FOR_PREEMPTION = { plugin: DEFAULT_PREEMPTION, why: 'waiting for the preemption for this pod to be finished' }

@@ -9,7 +9,6 @@ import { tuneV8 } from '../../cli/tune-v8.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
-import '../../engine/parts/requests.ts'
 import { seconds } from '../../engine/std/time.ts'
 import { cpuMillis, create, deployment, service, tell, untilReady } from './scene.ts'
 

@@ -6,7 +6,6 @@
  */
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { settle } from '../../engine/cluster/run.ts'
-import '../../engine/parts/requests.ts'
 import { minutes } from '../../engine/std/time.ts'
 import { cpuMillis, create, deployment, tell, untilReady } from './scene.ts'
 

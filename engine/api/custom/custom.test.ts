@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import type { ValidationRule } from '../types.generated.ts'
-import '../../parts/addresses.ts'
 import { defaultProblems } from './defaults.ts'
 import { filled } from './fill.ts'
 import type { Schema } from './inside.ts'

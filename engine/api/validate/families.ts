@@ -1,14 +1,10 @@
 /**
- * Of which family an address or a range of addresses is. Few clusters know any but IPv4, so what reads the others is loaded when one
- * comes.
+ * Of which family an address or a range of addresses is.
  *
  * Upstream: k8s.io/utils/net
  */
-import type IpAddr from 'ipaddr.js'
-import { part } from '../../std/part.ts'
+import ipaddr from 'ipaddr.js'
 import { type Check, type Format, like } from './check.ts'
-
-export const ipaddr = part<typeof IpAddr>('addresses')
 
 export type Family = 'IPv4' | 'IPv6'
 
@@ -21,7 +17,7 @@ export const isIPv4 = (text: string): boolean =>
     .every((part) => Number(part) < 256) ?? false
 
 export const isIPv6 = (text: string): boolean =>
-  text.includes(':') && !text.includes('%') && !text.includes('/') && ipaddr().IPv6.isValid(text)
+  text.includes(':') && !text.includes('%') && !text.includes('/') && ipaddr.IPv6.isValid(text)
 
 /** The family of an address; undefined when the text is none. */
 export const familyOf = (text: string): Family | undefined =>
@@ -36,7 +32,7 @@ export function familyOfRange(text: string): Family | undefined {
 }
 
 export const hasLeadingZeros = (text: string): boolean => isIPv4(text) && /(^|\.)0\d/.test(text)
-export const isMapped = (text: string): boolean => isIPv6(text) && ipaddr().IPv6.parse(text).isIPv4MappedAddress()
+export const isMapped = (text: string): boolean => isIPv6(text) && ipaddr.IPv6.parse(text).isIPv4MappedAddress()
 
 /** Some programs read a leading zero as octal, and IPv4 inside IPv6 as either: what is read in two ways is refused. */
 export const ipText: Format = (text) => {

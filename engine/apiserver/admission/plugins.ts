@@ -8,38 +8,41 @@
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Collection, collectionOf } from '../../etcd/store.ts'
-import { part } from '../../std/part.ts'
 import { remembered } from '../../std/remembered.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Stage } from '../exchange.ts'
-import { requests } from '../versions.ts'
 import type { Admission } from './admission.ts'
+import { checkApproval, checkSigning, checkSubject } from './certificates.ts'
+import { checkResize } from './claim-resize.ts'
+import { takeDefaultClass } from './default-classes.ts'
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts'
+import * as limits from './limits.ts'
 import { namespaceLifecycle } from './namespace-lifecycle.ts'
+import { checkPodResize } from './pod-resize.ts'
+import { secure } from './pod-security/pod-security.ts'
 import { podTopologyLabels } from './pod-topology-labels.ts'
 import { look } from './policies/policies.ts'
 import { defaultPriorityClass, keptPriority, podPriority, systemPriorityClass } from './priority.ts'
+import { takeRuntimeClass } from './runtime-class.ts'
 import { serviceAccount } from './service-account.ts'
 import { storageObjectInUseProtection } from './storage-object-in-use-protection.ts'
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts'
 
 export type { Admission, AdmissionOperation } from './admission.ts'
 
-const limits = part<typeof import('./limits.ts')>('limits')
-
-/** A stage for namespaces that have objects of a kind. As long as there are none anywhere, its code is not loaded. */
+/** A stage for namespaces that have objects of a kind. */
 const where =
-  (resource: ResourceName, name: 'checkLimits' | 'fillInLimits' | 'chargeQuotas'): Stage =>
+  (resource: ResourceName, stage: Stage): Stage =>
   (exchange, server, at) =>
-    collectionOf(exchange.store, resource).objects.size === 0 ? exchange : limits()[name](exchange, server, at)
+    collectionOf(exchange.store, resource).objects.size === 0 ? exchange : stage(exchange, server, at)
 
-const checkLimits = where('limitranges', 'checkLimits')
+const checkLimits = where('limitranges', limits.checkLimits)
 
 const limitRanger: Admission = {
   name: 'LimitRanger',
   operations: ['create'],
   resources: ['pods'],
-  mutate: where('limitranges', 'fillInLimits'),
+  mutate: where('limitranges', limits.fillInLimits),
   validate: checkLimits,
 }
 
@@ -55,8 +58,7 @@ const claimResize: Admission = {
   name: 'PersistentVolumeClaimResize',
   operations: ['update'],
   resources: ['persistentvolumeclaims'],
-  validate: (exchange, server, at) =>
-    exchange.request.trusted ? exchange : requests().STAGES.checkResize(exchange, server, at),
+  validate: (exchange, server, at) => (exchange.request.trusted ? exchange : checkResize(exchange, server, at)),
 }
 
 const podResize: Admission = {
@@ -64,7 +66,7 @@ const podResize: Admission = {
   operations: ['update'],
   resources: ['pods'],
   subresources: ['resize'],
-  validate: (exchange, server, at) => requests().STAGES.checkPodResize(exchange, server, at),
+  validate: (exchange, server, at) => checkPodResize(exchange, server, at),
 }
 
 const runtimeClass: Admission = {
@@ -73,7 +75,7 @@ const runtimeClass: Admission = {
   resources: ['pods'],
   mutate(exchange, server, at) {
     const { runtimeClassName, overhead } = (exchange.object as Pod).spec ?? {}
-    return runtimeClassName || overhead ? requests().STAGES.takeRuntimeClass(exchange, server, at) : exchange
+    return runtimeClassName || overhead ? takeRuntimeClass(exchange, server, at) : exchange
   },
 }
 
@@ -83,25 +85,22 @@ const defaultClass = (name: string, classes: ResourceName, resource: ResourceNam
   operations: ['create'],
   resources: [resource],
   mutate: (exchange, server, at) =>
-    collectionOf(exchange.store, classes).objects.size === 0
-      ? exchange
-      : requests().STAGES.takeDefaultClass(exchange, server, at),
+    collectionOf(exchange.store, classes).objects.size === 0 ? exchange : takeDefaultClass(exchange, server, at),
 })
 
-const certificates = (name: string, subresource: string, check: 'checkApproval' | 'checkSigning'): Admission => ({
+const certificates = (name: string, subresource: string, check: Stage): Admission => ({
   name,
   operations: ['update'],
   resources: ['certificatesigningrequests.certificates.k8s.io'],
   subresources: [subresource],
-  validate: (exchange, server, at) =>
-    exchange.request.trusted ? exchange : requests().STAGES[check](exchange, server, at),
+  validate: (exchange, server, at) => (exchange.request.trusted ? exchange : check(exchange, server, at)),
 })
 
 const certificateSubject: Admission = {
   name: 'CertificateSubjectRestriction',
   operations: ['create'],
   resources: ['certificatesigningrequests.certificates.k8s.io'],
-  validate: (exchange, server, at) => requests().STAGES.checkSubject(exchange, server, at),
+  validate: (exchange, server, at) => checkSubject(exchange, server, at),
 }
 
 const isSecured = ({ metadata }: KubeObject): boolean =>
@@ -119,7 +118,7 @@ const podSecurity: Admission = {
         ? isSecured(exchange.object!)
         : someSecured(collectionOf(exchange.store, 'namespaces'))
     )
-      ? requests().STAGES.secure(exchange, server, at)
+      ? secure(exchange, server, at)
       : exchange,
 }
 
@@ -134,7 +133,7 @@ const usersPolicies: Admission = {
 const resourceQuota: Admission = {
   name: 'ResourceQuota',
   operations: ['create', 'update'],
-  validate: where('resourcequotas', 'chargeQuotas'),
+  validate: where('resourcequotas', limits.chargeQuotas),
 }
 
 export const PLUGINS: readonly Admission[] = [
@@ -154,8 +153,8 @@ export const PLUGINS: readonly Admission[] = [
   storageObjectInUseProtection,
   claimResize,
   runtimeClass,
-  certificates('CertificateApproval', 'approval', 'checkApproval'),
-  certificates('CertificateSigning', 'status', 'checkSigning'),
+  certificates('CertificateApproval', 'approval', checkApproval),
+  certificates('CertificateSigning', 'status', checkSigning),
   certificateSubject,
   defaultClass('DefaultIngressClass', 'ingressclasses.networking.k8s.io', 'ingresses.networking.k8s.io'),
   podTopologyLabels,

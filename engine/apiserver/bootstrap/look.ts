@@ -1,12 +1,11 @@
 /** Who looks at what the control plane made at its start, and so makes it be there. See written.ts. */
+
 import type { ResourceName } from '../../api/object.ts'
-import { part } from '../../std/part.ts'
 import { CLUSTER_ROLES, MASTERS } from '../rbac.ts'
 import type { Request, User } from '../request.ts'
 import { storedName } from '../resources.ts'
 import type { ApiServer, AtServer } from '../server.ts'
-
-const bootstrap = part<typeof import('./written.ts')>('bootstrap')
+import { withFirstObjects } from './written.ts'
 
 /** Of these some are there from the start. */
 export const KINDS: readonly ResourceName[] = [
@@ -28,7 +27,7 @@ export const KINDS: readonly ResourceName[] = [
 export const looking = (server: ApiServer, resource: ResourceName, at: AtServer): ApiServer =>
   !server.bootstrap || server.bootstrap.written.includes(resource) || !KINDS.includes(resource)
     ? server
-    : bootstrap().withFirstObjects(server, resource, at)
+    : withFirstObjects(server, resource, at)
 
 /** What this user may do follows from roles, unless everything is allowed. */
 export const lookingAtPolicy = (server: ApiServer, user: User, at: AtServer): ApiServer =>

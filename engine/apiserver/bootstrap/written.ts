@@ -5,7 +5,7 @@
  */
 import type { ResourceName } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
-import { handle } from '../handle.ts'
+import { dispatch } from '../dispatch.ts'
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from '../rbac.ts'
 import type { User } from '../request.ts'
 import type { ApiServer, AtServer } from '../server.ts'
@@ -27,7 +27,7 @@ const isBrief = ({ resource }: FirstRequest): boolean => resource === 'events'
 /** The server after a request under a revision that was kept for it. */
 function afterOne(server: ApiServer, first: FirstRequest, revision: number, at: AtServer): ApiServer {
   const before = { ...server, store: { ...server.store, revision: revision - 1 } }
-  const [after, { body }] = handle(before, { ...first, user: API_SERVER, ...(isBrief(first) ? {} : TRUSTED) }, at)
+  const [after, { body }] = dispatch(before, { ...first, user: API_SERVER, ...(isBrief(first) ? {} : TRUSTED) }, at)
   if (isFailure(body)) throw new Error(`the control plane could not start: ${body.message}`)
   return after
 }

@@ -7,12 +7,12 @@
 
 import { isStatus, type Status } from '../../api/status.ts'
 import { remembered } from '../../std/remembered.ts'
+import { restrictNode } from '../admission/node-restriction.ts'
 import { type Admission, type AdmissionOperation, PLUGINS } from '../admission/plugins.ts'
 import { change } from '../admission/policies/policies.ts'
 import type { Exchange, Stage } from '../exchange.ts'
 import type { Resource } from '../resources.ts'
 import type { ApiServer, AtServer } from '../server.ts'
-import { requests } from '../versions.ts'
 
 type Half = 'mutate' | 'validate'
 
@@ -68,7 +68,7 @@ function through(half: Half, exchange: Exchange, server: ApiServer, at: AtServer
 
 /** What kubelets write is looked at first, but for those of the cluster itself. Users have the last word on what is changed. */
 export const admit: Stage = (exchange, server, at) => {
-  const permitted = exchange.request.trusted ? exchange : requests().STAGES.restrictNode(exchange, server, at)
+  const permitted = exchange.request.trusted ? exchange : restrictNode(exchange, server, at)
   const admitted = isStatus(permitted) ? permitted : through('mutate', permitted, server, at)
   if (!server.isGuarded || isStatus(admitted)) return admitted
   return change(admitted, (given) => through('mutate', given, server, at), at)

@@ -4,15 +4,16 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authorization.go
  */
+
 import type { Store } from '../../etcd/store.ts'
 import { getNamed } from '../../std/sorted.ts'
 import type { Stage } from '../exchange.ts'
 import type { Request } from '../request.ts'
-import { requests } from '../versions.ts'
+import { judge } from './judge.ts'
 
 export const mayDoItsWork = ({ trusted, user }: Request, { collections }: Store): boolean =>
   trusted === true &&
   (user.groups[0] === 'system:nodes' || !getNamed(collections, 'clusterroles.rbac.authorization.k8s.io'))
 
 export const authorize: Stage = (exchange, server, at) =>
-  mayDoItsWork(exchange.request, server.store) ? exchange : requests().STAGES.judge(exchange, server, at)
+  mayDoItsWork(exchange.request, server.store) ? exchange : judge(exchange, server, at)

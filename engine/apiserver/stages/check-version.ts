@@ -4,11 +4,12 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (Update)
  */
+
 import type { Status } from '../../api/status.ts'
 import { invalid as invalidField } from '../../api/validate/problems.ts'
 import { type Exchange, objectOf, type Stage } from '../exchange.ts'
+import { otherUid } from '../other-uid.ts'
 import { conflict, invalid, MODIFIED, unforeseen } from '../refusals.ts'
-import { requests } from '../versions.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 const VERSION = /^\d+$/
@@ -26,7 +27,7 @@ export const checkUid: Stage = (exchange) => {
   const { old, request } = exchange
   const { uid } = objectOf(exchange).metadata
   const stored = old?.metadata.uid ?? (request.trusted ? uid : '')
-  return uid && uid !== stored ? requests().otherUid(exchange, uid, stored) : exchange
+  return uid && uid !== stored ? otherUid(exchange, uid, stored) : exchange
 }
 
 export const checkVersion: Stage = (exchange) => {

@@ -5,9 +5,9 @@ import { isStatus, type Status } from '../../api/status.ts'
 import { getObject } from '../../etcd/store.ts'
 import { goQuote } from '../../std/go-text.ts'
 import type { Exchange, Stage } from '../exchange.ts'
+import { asAnswered } from '../in-few-words.ts'
 import { badRequest, notFound } from '../refusals.ts'
 import { storedName } from '../resources.ts'
-import { asAnswered } from '../versions.ts'
 
 /** A name that could not be part of a key was never stored. */
 function unstorable({ request }: Exchange): Status | undefined {

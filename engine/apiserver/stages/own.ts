@@ -4,6 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/managedfieldsupdater.go
  */
+
 import type { FieldSet } from '../../api/apply/field-set.ts'
 import { LEAF } from '../../api/apply/field-set.ts'
 import { type Entries, type Manager, managedAfterUpdate } from '../../api/apply/managed-fields.ts'
@@ -14,9 +15,10 @@ import type { ServedKind } from '../../api/schema.ts'
 import { remembered, rememberedByText } from '../../std/remembered.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { type Exchange, objectOf, type Stage } from '../exchange.ts'
+import { settledElsewhere } from '../other-versions.ts'
 import type { Request } from '../request.ts'
 import { apiVersionOf, type Resource, shapeOf } from '../resources.ts'
-import { requests, withAllFields } from '../versions.ts'
+import { withAllFields } from '../versions.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 const STATUS: FieldSet = { 'f:status': LEAF }
@@ -110,7 +112,7 @@ function entriesAfter(exchange: Exchange, now: Millis): Entries {
   if (entries.length === 0) return entries
   const versions = { old: withAllFields(old), now: request.trusted ? withAllFields(object!) : object!, shape }
   const known = request.subresource || hasOneOwner(entries) ? spelledOut(entries, versions.old, shape) : entries
-  const settled = request.trusted ? known : requests().settledElsewhere(exchange, known)
+  const settled = request.trusted ? known : settledElsewhere(exchange, known)
   return settled ? managedAfterUpdate(settled, versions, who, time, ignored) : NO_ENTRIES
 }
 

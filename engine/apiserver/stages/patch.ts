@@ -4,7 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go
  */
+
 import type { Operation } from '../../api/json-patch.ts'
+import { jsonPatch } from '../../api/json-patch.ts'
 import { mergePatch } from '../../api/merge-patch.ts'
 import type { Draft } from '../../api/object.ts'
 import { failure, type Status } from '../../api/status.ts'
@@ -12,14 +14,13 @@ import { isPatchMistake, strategicMerge } from '../../api/strategic-merge.ts'
 import type { Exchange, Stage } from '../exchange.ts'
 import { conflict, MODIFIED, notFound, rejected } from '../refusals.ts'
 import type { PatchType } from '../request.ts'
-import { requests } from '../versions.ts'
 
 type Patched = { readonly draft: Draft } | Status
 
 /** How each kind of patch is applied to what is there. */
 const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, exchange: Exchange) => Patched>> = {
   json: (original, { request }) => {
-    const patched = requests().jsonPatch(original, request.body as readonly Operation[])
+    const patched = jsonPatch(original, request.body as readonly Operation[])
     return patched === undefined ? rejected() : { draft: patched as Draft }
   },
   merge: (original, { request }) => ({ draft: mergePatch(original, request.body) as Draft }),

@@ -9,11 +9,12 @@ import type { KubeObject, ManagedFieldsEntry } from '../../api/object.ts'
 import { getObject, put, remove } from '../../etcd/store.ts'
 import type { At } from '../../std/at.ts'
 import { type Exchange, isDryRun, objectOf, type Stage } from '../exchange.ts'
+import { asAnswered, asStored } from '../in-few-words.ts'
 import { indexRules } from '../indexes.ts'
 import { alreadyExists, unforeseen } from '../refusals.ts'
 import { storedName } from '../resources.ts'
 import { addressesAfter, addressesGone } from '../service-addresses.ts'
-import { asAnswered, asIfStored, asStored } from '../versions.ts'
+import { asIfStored } from '../versions.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 function stored(exchange: Exchange, at: At): Exchange {

@@ -4,15 +4,16 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go
  */
+
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import { isStatus } from '../../api/status.ts'
 import { nextVersion } from '../../etcd/store.ts'
 import { randomUid } from '../../std/draw.ts'
 import { timestamp } from '../../std/time.ts'
 import { type Exchange, isDryRun, objectOf, type Stage } from '../exchange.ts'
+import { spelledOut } from '../in-few-words.ts'
 import { kindContext } from '../kind-context.ts'
 import { type ApiServer, type AtServer, identityOf } from '../server.ts'
-import { requests } from '../versions.ts'
 import { withMetadata } from '../with-metadata.ts'
 import { nameFor } from './place.ts'
 
@@ -63,7 +64,7 @@ export const identify: Stage = (exchange, server, at) => {
   const object = { ...given, metadata }
   const begun = resource.strategy.beginCreate?.(object, kindContext(exchange, at)) ?? object
   if (isStatus(begun)) return begun
-  return { ...exchange, key, object: request.trusted ? begun : requests().spelledOut(begun) }
+  return { ...exchange, key, object: request.trusted ? begun : spelledOut(begun) }
 }
 
 const isSameIdentity = (now: Metadata, before: Metadata): boolean =>

@@ -9,15 +9,13 @@ import { joinGroupVersion } from '../../api/schema-table.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Exchange, Stage } from '../exchange.ts'
 import { managerOf } from '../stages/own.ts'
-import { requests } from '../versions.ts'
+import { readSent } from './read-sent.ts'
 
 export const readAs =
   (expected: Expected): Stage =>
   (exchange) => {
     const { request } = exchange
-    return request.trusted
-      ? { ...exchange, body: (request.body ?? {}) as Draft }
-      : requests().readSent(exchange, expected)
+    return request.trusted ? { ...exchange, body: (request.body ?? {}) as Draft } : readSent(exchange, expected)
   }
 
 /** Even a question that is not kept says who asked what. `unsaid` is what it says before anybody has said anything. */

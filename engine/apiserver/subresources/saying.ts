@@ -4,9 +4,11 @@
  *
  * Upstream: pkg/registry/core/event/storage
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
-import { EVENTS, readDiary } from '../../etcd/diary.ts'
+import { EVENTS } from '../../etcd/diary.ts'
+import { eventAtLength, subjectOf } from '../../etcd/read-diary.ts'
 import { collectionOf, type Store, say } from '../../etcd/store.ts'
 import type { BriefEvent } from '../../kinds/core/event/brief.ts'
 import { isOpen } from '../admission/namespace-lifecycle.ts'
@@ -32,7 +34,6 @@ const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas
 const charge: Stage = (exchange, server, at) => {
   if (!hasQuotas(exchange.store)) return exchange
   const { brief, about } = bodyOf(exchange.request)
-  const { eventAtLength, subjectOf } = readDiary()
   return admitValidating({ ...exchange, object: eventAtLength(brief, subjectOf(about)) }, server, at)
 }
 

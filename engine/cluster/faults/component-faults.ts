@@ -15,7 +15,7 @@ import { later } from '../control.ts'
 import type { FaultFact } from '../fact.ts'
 import { touch } from '../provider.ts'
 import { cohortOf, machineOf, NO_FAULTS, storeOf, type World, withCohort, withController } from '../world.ts'
-import { boot, forgetPlans, spared, withFaults } from './faults.ts'
+import { boot, forgetPlans, spared, withFaults } from './machine-faults.ts'
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
 

@@ -4,63 +4,14 @@
  *
  * Left out: disks that fill, clocks that drift.
  */
-import { bootMachine, crashMachine } from '../../node/boot.ts'
-import { leaseRenewTime } from '../../node/heartbeat.ts'
-import { leasePatch } from '../../node/node.ts'
-import { withoutItems } from '../../std/agenda.ts'
+
 import { part } from '../../std/part.ts'
-import { deleteSorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
-import { type Millis, seconds } from '../../std/time.ts'
-import { kubeletOf } from '../components.ts'
-import { later } from '../control.ts'
-import type { Fact, FaultFact } from '../fact.ts'
-import { ask } from '../send.ts'
-import { atOf, type Faults, linkName, machineOf, type World, withMachine } from '../world.ts'
+import { deleteSorted, setSorted } from '../../std/sorted.ts'
+import type { FaultFact } from '../fact.ts'
+import { linkName, type World } from '../world.ts'
+import { boot, crash, withFaults } from './machine-faults.ts'
 
 const components = part<typeof import('./component-faults.ts')>('faults')
-
-export const withFaults = (world: World, faults: Partial<Faults>): World => ({
-  ...world,
-  faults: { ...world.faults, ...faults },
-})
-
-const belongsTo =
-  (name: string) =>
-  (fact: Fact): boolean =>
-    ('client' in fact && fact.client === name) ||
-    ('machine' in fact && fact.machine === name && !fact.type.startsWith('machine/')) ||
-    ('from' in fact && fact.from === name)
-
-/** Whatever it was going to do is forgotten. */
-export const forgetPlans = (world: World, name: string): World => ({
-  ...world,
-  agenda: withoutItems(world.agenda, belongsTo(name)),
-})
-
-export const spared = (world: World, client: string): World =>
-  hasSorted(world.faults.doomed, client)
-    ? withFaults(world, { doomed: deleteSorted(world.faults.doomed, client) })
-    : world
-
-function crash(world: World, name: string): World {
-  if (hasSorted(world.faults.down, name)) return world
-  const stopped = spared(forgetPlans(world, name), name)
-  const silent = ask(stopped, kubeletOf(name), leasePatch(name, leaseRenewTime(machineOf(world, name), world.now)))[0]
-  const dark = withMachine(silent, name, crashMachine(machineOf(world, name), atOf(world)))
-  return withFaults(dark, { down: setSorted(world.faults.down, name, true as const) })
-}
-
-/** From the power switch to the kubelet. */
-const BOOTING: Millis = seconds(15)
-
-/** A machine that has power already goes on as it is, and one that was given back stays away. */
-export function boot(world: World, name: string): World {
-  if (getSorted(world.faults.down, name) !== true) return world
-  const powered = withFaults(world, { down: deleteSorted(world.faults.down, name) })
-  const found = { ...atOf(world), now: world.now + BOOTING }
-  const booted = withMachine(powered, name, bootMachine(machineOf(world, name), found))
-  return later(booted, BOOTING, { type: 'kubelet/started', machine: name })
-}
 
 export function onFault(world: World, fact: FaultFact): World {
   const { cut } = world.faults

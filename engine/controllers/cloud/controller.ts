@@ -6,12 +6,14 @@
 import type { Key, ResourceName } from '../../api/object.ts'
 import type { Change, Command, Controller, EventNote, View } from '../../client/controller.ts'
 import type { EventSource } from '../../kinds/core/event/brief.ts'
-import { IN_CLOUD } from '../late.ts'
 import { balancing } from './balancers.ts'
 import type { Job } from './job.ts'
 import { missing } from './lost-nodes.ts'
 import { greeting } from './new-nodes.ts'
 import { routing } from './routes.ts'
+
+/** What the cloud-controller-manager is. */
+export const IN_CLOUD = { inCloud: true, asksBeyond: true } as const
 
 const NAME = 'cloud-controller-manager'
 

@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/controller/deployment/sync.go (scale, isScalingEvent)
  */
-import { seldom } from '../late.ts'
+
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
 import {
   annotatedNumber,
@@ -15,6 +15,7 @@ import {
   oldestFirst,
   recreates,
 } from './deployment.ts'
+import { scaleProportionally } from './proportions.ts'
 import { activeOld, all, type Roll, scaleIfNeeded } from './roll.ts'
 
 /** The only ReplicaSet with Pods, or, when none has any, the newest. */
@@ -37,7 +38,7 @@ export function spread(roll: Roll): Roll {
   if (only) return scaleIfNeeded(roll, only, deployment.spec.replicas)
   if (isSaturated(current, deployment))
     return activeOld(roll).reduce((state, one) => scaleIfNeeded(state, one, 0), roll)
-  return recreates(deployment) ? roll : seldom().scaleProportionally(roll)
+  return recreates(deployment) ? roll : scaleProportionally(roll)
 }
 
 /** Whether somebody asked for another number of replicas since the ReplicaSets were last told. */

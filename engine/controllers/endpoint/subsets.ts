@@ -5,6 +5,7 @@
  * Upstream: pkg/controller/endpoint/endpoints_controller.go, pkg/api/v1/endpoints/util.go
  * Left out: the order of several subsets, which upstream sorts by their hashes.
  */
+
 import type { View } from '../../client/controller.ts'
 import { following } from '../../client/following.ts'
 import { isPodReady, type Pod } from '../../kinds/core/pod/pod-state.ts'
@@ -23,7 +24,7 @@ import { type EndpointPort, isHeadless, type Service } from '../endpointslice/en
 import { placeOf } from '../endpointslice/port-order.ts'
 import { podsFoundBy, selectsPod } from '../endpointslice/selection.ts'
 import type { PodChange } from '../endpointslice/trigger-time.ts'
-import { seldom } from '../late.ts'
+import { truncate } from './truncate.ts'
 
 export interface EndpointAddress {
   readonly ip: string
@@ -208,4 +209,4 @@ const sizeOf = ({ addresses = NOBODY, notReadyAddresses = NOBODY }: Subset): num
 
 /** As many addresses as one object may hold; the same subsets when they hold no more. */
 export const truncated = (subsets: readonly Subset[]): readonly Subset[] =>
-  subsets.reduce((sum, subset) => sum + sizeOf(subset), 0) <= CAPACITY ? subsets : seldom().truncate(subsets, CAPACITY)
+  subsets.reduce((sum, subset) => sum + sizeOf(subset), 0) <= CAPACITY ? subsets : truncate(subsets, CAPACITY)

@@ -6,8 +6,8 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { View } from '../../client/controller.ts'
 import { ZONE } from '../../kinds/core/node/places.ts'
+import { type HintEvent, type Hinted, isReady, nowhere, type Rehint, rehinted, withHints } from './apply-hints.ts'
 import type { Endpoint, EndpointSlice } from './endpointslice.ts'
-import { type HintEvent, type Hinted, isReady, nowhere, type Rehint, rehinted, withHints } from './hints.ts'
 import type { Division, Drafted } from './slices.ts'
 
 function disabled(division: Division, reason: string, addressType: string): Hinted {

@@ -20,7 +20,8 @@ import {
   TRIGGER_TIME,
 } from '../endpointslice/endpointslice.ts'
 import { type Drafted, portsId } from '../endpointslice/slices.ts'
-import { MIRROR } from './mirroring.ts'
+
+export const MIRROR = 'endpointslicemirroring-controller.k8s.io'
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 

@@ -1,9 +1,10 @@
 /**
  * Endpoints that somebody wrote by hand for a Service without a selector, as slices: whoever routes traffic reads only those. What the
- * slices are like is in mirror.ts, which few clusters need.
+ * slices are like is in mirror.ts.
  *
  * Upstream: pkg/controller/endpointslicemirroring
  */
+
 import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import type { Endpoints } from '../endpoint/controller.ts'
@@ -14,9 +15,8 @@ import {
   SERVICE_NAME,
   type Service,
 } from '../endpointslice/endpointslice.ts'
-import { seldom } from '../late.ts'
+import { MIRROR, mirror } from './mirror.ts'
 
-export const MIRROR = 'endpointslicemirroring-controller.k8s.io'
 const NO_KEYS: readonly Key[] = []
 
 const NOT_MIRRORED = 'endpointslice.kubernetes.io/skip-mirror'
@@ -35,7 +35,7 @@ const isMirror = (slice: KubeObject): boolean => slice.metadata.labels?.[MANAGED
 function reconcile(view: View, key: Key): readonly Command[] {
   const endpoints = handwritten(view, key)
   const mirrors = view.by<EndpointSlice>(ENDPOINT_SLICES, 'service', key).filter(isMirror)
-  return endpoints || mirrors.length > 0 ? seldom().mirror(view, endpoints, mirrors) : []
+  return endpoints || mirrors.length > 0 ? mirror(view, endpoints, mirrors) : []
 }
 
 /** Those of a Service that selects its Pods change often, and are none of its business. */

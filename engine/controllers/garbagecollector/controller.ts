@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/controller/garbagecollector
  */
+
 import {
   isDeleting,
   type Key,
@@ -17,8 +18,8 @@ import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import { ENDING, EXISTENCE, OWNERS } from '../../client/aspects.ts'
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../client/controller.ts'
 import { asking, patch, release } from '../ask.ts'
-import { seldom } from '../late.ts'
 import { customKinds, kindOfOwner } from './custom-kinds.ts'
+import { misplaced } from './misplaced-owner.ts'
 
 const ORPHAN = 'orphan'
 const FOREGROUND = 'foregroundDeletion'
@@ -43,6 +44,22 @@ const hasFinalizer = ({ metadata }: KubeObject, finalizer: string): boolean =>
 /** Told to go once everything that blocks it is gone. */
 export const waitsForDependents = (object: KubeObject): boolean =>
   isDeleting(object) && hasFinalizer(object, FOREGROUND)
+
+/**
+ * Objects that own each other in a circle would wait for each other for ever when one is deleted in the foreground: one of them blocks its
+ * owners no longer.
+ */
+function breakCircle(
+  resource: ResourceName,
+  object: KubeObject,
+  dependents: Iterable<readonly [ResourceName, KubeObject]>,
+): readonly Command[] {
+  const { uid, ownerReferences = [] } = object.metadata
+  const blocking = ownerReferences.filter(({ blockOwnerDeletion }) => blockOwnerDeletion)
+  if (blocking.length === 0 || ![...dependents].some(([, dependent]) => waitsForDependents(dependent))) return []
+  const released = blocking.map((owner) => ({ uid: owner.uid, blockOwnerDeletion: false }))
+  return [patch(resource, object, 'strategic', { metadata: { uid, ownerReferences: released } })]
+}
 
 const orphansDependents = (object: KubeObject): boolean => isDeleting(object) && hasFinalizer(object, ORPHAN)
 
@@ -144,7 +161,7 @@ function judge(view: View, resource: ResourceName, object: KubeObject): readonly
     ]
   const ownerWaits = owners.some(({ is }) => is === 'waiting')
   return [
-    ...(ownerWaits ? seldom().breakCircle(resource, object, dependentsOf(view, object.metadata.uid)) : []),
+    ...(ownerWaits ? breakCircle(resource, object, dependentsOf(view, object.metadata.uid)) : []),
     collect(resource, object, policyFor(view, object, ownerWaits)),
   ]
 }
@@ -155,7 +172,7 @@ const NEWLY_OWNED = 'owned '
 function reconcile(view: View, id: Key): readonly Command[] {
   if (!id.startsWith(NEWLY_OWNED)) return settle(view, id)
   const [, object] = found(view, id.slice(NEWLY_OWNED.length))
-  return object ? [...seldom().misplaced(view, object), ...settle(view, id.slice(NEWLY_OWNED.length))] : []
+  return object ? [...misplaced(view, object), ...settle(view, id.slice(NEWLY_OWNED.length))] : []
 }
 
 function settle(view: View, id: Key): readonly Command[] {

@@ -8,6 +8,7 @@
  * A Lease without `renewTime` counts as being renewed all the time; whoever stops renewing it writes when it last was. Of a node without
  * a Lease nothing was heard since it was made.
  */
+
 import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { tallying } from '../../client/following.ts'
@@ -22,7 +23,7 @@ import {
 } from '../../kinds/core/node/node.ts'
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
 import { patch, record } from '../ask.ts'
-import { seldom } from '../late.ts'
+import { goSilent } from './silence.ts'
 import { lacksEvictingTaint, schedulingTaints, startEvicting, stopEvicting } from './taints.ts'
 
 /** So long may a node be silent. */
@@ -95,7 +96,7 @@ function reconcileNode(view: View, key: Key, known: Known | undefined): readonly
   const left = heard === undefined ? undefined : Math.max(heard, since) + GRACE - view.now
   const greeting = greet(node, known, view.now)
   if (left !== undefined && left <= 0 && readiness(node)?.status !== 'Unknown')
-    return [...greeting, ...seldom().goSilent(view, node), { do: 'lookAgain', after: 0 }]
+    return [...greeting, ...goSilent(view, node), { do: 'lookAgain', after: 0 }]
   const stop = stopEvicting(node)
   return [
     ...greeting,

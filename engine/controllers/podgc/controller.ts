@@ -5,13 +5,14 @@
  * Upstream: pkg/controller/podgc/gc_controller.go
  * Left out: the round every twenty seconds (what is due is done when it is due); ended Pods beyond the first 12,500.
  */
+
 import { isDeleting, type Key, keyOf } from '../../api/object.ts'
 import { ENDING, EXISTENCE, SPEC } from '../../client/aspects.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isNodeReady, type Node, OUT_OF_SERVICE, taintsOf } from '../../kinds/core/node/node.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { seldom } from '../late.ts'
+import { removeAbandoned } from './abandoned.ts'
 
 /** So long a node may be missing: it may only be registering again. */
 const QUARANTINE: Millis = seconds(40)
@@ -25,17 +26,17 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
   if (!pod) return memory === undefined ? [] : [forget]
   const { nodeName } = pod.spec
-  if (!nodeName) return isDeleting(pod) ? seldom().removeAbandoned(pod, view.now, false) : []
+  if (!nodeName) return isDeleting(pod) ? removeAbandoned(pod, view.now, false) : []
   const node = view.get<Node>('nodes', nodeName)
   if (node) {
     const forgetting = memory === undefined ? [] : [forget]
     return isDeleting(pod) && isOutOfService(node)
-      ? [...forgetting, ...seldom().removeAbandoned(pod, view.now, false)]
+      ? [...forgetting, ...removeAbandoned(pod, view.now, false)]
       : forgetting
   }
   const since = (memory as Millis | undefined) ?? view.now
   const left = since + QUARANTINE - view.now
-  if (left <= 0) return [forget, ...seldom().removeAbandoned(pod, view.now, true)]
+  if (left <= 0) return [forget, ...removeAbandoned(pod, view.now, true)]
   return [
     { do: 'remember', value: since },
     { do: 'lookAgain', after: left },

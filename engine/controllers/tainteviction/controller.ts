@@ -1,21 +1,17 @@
 /**
  * Drives Pods from nodes with a NoExecute taint: at once those that do not tolerate it, after their `tolerationSeconds` those that
- * tolerate it for a while. Most clusters have no such node, so what is done about one is loaded when there is.
+ * tolerate it for a while.
  *
  * Upstream: pkg/controller/tainteviction/taint_eviction.go
  */
+
 import { type Key, type KubeObject, keyOf } from '../../api/object.ts'
 import { ENDING, EXISTENCE, SPEC } from '../../client/aspects.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { tallying } from '../../client/following.ts'
-import type { Node, Taint } from '../../kinds/core/node/node.ts'
+import type { Node } from '../../kinds/core/node/node.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
-import { seldom } from '../late.ts'
-
-const NO_TAINTS: readonly Taint[] = []
-
-export const evicting = (node: Node | undefined): readonly Taint[] =>
-  node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? NO_TAINTS
+import { driveAway, evicting } from './driven-pod.ts'
 
 const isEvicting = (node: KubeObject | undefined): boolean => evicting(node as Node | undefined).length > 0
 
@@ -47,7 +43,7 @@ function keysOfPod({ key, after }: Change, view: View): readonly Key[] {
 
 /** Of a Pod that is gone there is nothing to do, unless it was to go later. */
 const reconcile = (view: View, key: Key, memory: unknown): readonly Command[] =>
-  memory === undefined && !view.get('pods', key) ? [] : seldom().driveAway(view, key, memory)
+  memory === undefined && !view.get('pods', key) ? [] : driveAway(view, key, memory)
 
 export const taintEvictionController: Controller = {
   name: 'taint-eviction-controller',

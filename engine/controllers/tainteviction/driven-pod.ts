@@ -10,7 +10,11 @@ import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { tolerates } from '../../scheduler/tolerating.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { patchStatus, record, remove } from '../ask.ts'
-import { evicting } from './controller.ts'
+
+const NO_TAINTS: readonly Taint[] = []
+
+export const evicting = (node: Node | undefined): readonly Taint[] =>
+  node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? NO_TAINTS
 
 /** How long the Pod stays: 0 when it does not tolerate a taint, undefined when it tolerates all for ever. */
 function patience(pod: Pod, taints: readonly Taint[]): Millis | undefined {

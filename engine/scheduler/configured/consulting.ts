@@ -5,6 +5,7 @@
  * Upstream: pkg/scheduler/schedule_one.go (findNodesThatPassExtenders, prioritizeNodes)
  * Left out: a node that an extender names and was not asked about.
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { Failed } from '../advice.ts'
@@ -24,7 +25,7 @@ import { UNUSED } from '../cache/snapshot.ts'
 import type { Extender, ProfileConfiguration } from '../configuration.ts'
 import type { Incoming } from '../incoming.ts'
 import { contributions, type Judge, sumOf, type Verdict } from '../judging.ts'
-import { seldom } from '../late.ts'
+import { regarding } from '../nominations.ts'
 import type { Cluster, Scores } from '../plugin.ts'
 import { EXTENDER } from '../profile.ts'
 import { refused, unresolvable } from '../refusal.ts'
@@ -217,7 +218,7 @@ export function consult(
   const cluster = way.cluster(situation)
   const judge = way.judge(profile, incoming, cluster)
   if ('refusal' in judge) return refusedBeforehand(situation.start, judge)
-  const verdict = seldom().regarding(nominations, judge, profile, incoming, cluster, way)
+  const verdict = regarding(nominations, judge, profile, incoming, cluster, way)
   const isUnadvised = consulted.extenders.length === 0
   const signature = isUnadvised ? signatureOf(profile, consulted.configuration, incoming) : undefined
   const extenders = consulted.extenders.filter((extender) => isInterested(extender, incoming.pod))

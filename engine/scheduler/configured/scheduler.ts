@@ -5,18 +5,19 @@
  * Upstream: pkg/scheduler/schedule_one.go (extendersBinding), pkg/scheduler/framework/preemption/preemption.go (callExtenders)
  * Left out: a Pod that an extender has refused is not tried again because the status of some other Pod has changed.
  */
+
 import type { AtClient, ClientFact } from '../../client/component.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { Advice, AtScheduler, Failed } from '../advice.ts'
 import type { Situation } from '../attempt.ts'
 import type { Configuration, Extender, ProfileConfiguration } from '../configuration.ts'
-import { bindingFailed } from '../cycle.ts'
 import type { SchedulerFact } from '../fact.ts'
+import { bindingFailed } from '../failure.ts'
 import type { Incoming } from '../incoming.ts'
-import { seldom } from '../late.ts'
 import type { Pod } from '../objects.ts'
 import { type Orders, recordScheduled } from '../orders.ts'
 import type { Candidate } from '../preemption.ts'
+import { noVictims, podsOn } from '../preemption.ts'
 import { DEFAULT_SCHEDULER } from '../profile.ts'
 import { scheduler, withAlarms } from '../scheduler.ts'
 import type { Scheduler } from '../slice.ts'
@@ -50,14 +51,14 @@ function candidateFor(
 ): Candidate | Failed {
   const slot = getSorted(snapshot.slots, node)
   if (slot === undefined) return { error: `nodeinfo not found for node name ${JSON.stringify(node)}` }
-  const there = seldom().podsOn(snapshot, slot, { view })
+  const there = podsOn(snapshot, slot, { view })
   const victims = uids.map((uid) => there.find(({ pod }) => pod.metadata.uid === uid))
   const lost = uids[victims.indexOf(undefined)]
   if (lost !== undefined) {
     const claims = `extender: ${extender.urlPrefix} claims to preempt pod (UID: &{${lost}}) on node: ${node}`
     return { error: `${claims}, but the pod is not found on that node` }
   }
-  if (victims.length === 0) return { error: seldom().noVictims(node) }
+  if (victims.length === 0) return { error: noVictims(node) }
   return { slot, node, victims: victims.flatMap((victim) => victim ?? []), violations }
 }
 

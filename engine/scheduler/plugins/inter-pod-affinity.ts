@@ -4,10 +4,11 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */
-import { seldom } from '../late.ts'
+
 import type { Pod } from '../objects.ts'
 import type { Cluster, Plugin } from '../plugin.ts'
 import type { Musts, Rated } from './nearby-pods.ts'
+import { mustsOf, ratedBy, refusalAt, scoreAll, wakes } from './nearby-pods.ts'
 
 export interface InterPodAffinityArgs {
   readonly hardPodAffinityWeight?: number
@@ -22,9 +23,9 @@ const anybodyMinds = (pod: Pod, { snapshot }: Cluster): boolean => isChoosy(pod)
 export const interPodAffinity = (args: InterPodAffinityArgs): Plugin<Musts, Rated> => ({
   name: 'InterPodAffinity',
   looksAt: 'cluster',
-  prepare: ({ pod }, cluster) => (anybodyMinds(pod, cluster) ? seldom().mustsOf(cluster, pod) : undefined),
-  filter: (_, { slot }, musts) => seldom().refusalAt(slot, musts),
-  rate: ({ pod }, cluster) => (anybodyMinds(pod, cluster) ? seldom().ratedBy(args, pod, cluster) : undefined),
-  scoreAll: (scores, feasible, rated) => seldom().scoreAll(scores, feasible, rated),
-  wakes: (event, pod) => seldom().wakes(event, pod),
+  prepare: ({ pod }, cluster) => (anybodyMinds(pod, cluster) ? mustsOf(cluster, pod) : undefined),
+  filter: (_, { slot }, musts) => refusalAt(slot, musts),
+  rate: ({ pod }, cluster) => (anybodyMinds(pod, cluster) ? ratedBy(args, pod, cluster) : undefined),
+  scoreAll: (scores, feasible, rated) => scoreAll(scores, feasible, rated),
+  wakes: (event, pod) => wakes(event, pod),
 })

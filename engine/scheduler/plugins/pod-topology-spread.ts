@@ -5,11 +5,11 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */
+
 import { forgetful } from '../../std/remembered.ts'
 import { type Domains, domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import type { Tally } from '../cache/tally.ts'
 import type { Event } from '../event.ts'
-import { seldom } from '../late.ts'
 import type { Pod, TopologySpreadConstraint } from '../objects.ts'
 import { type ByCount, type Cluster, HIGHEST_SCORE, type Plugin, type Scores, type Surroundings } from '../plugin.ts'
 import {
@@ -23,6 +23,7 @@ import {
   workloadBasis,
 } from '../spreading.ts'
 import type { Hard } from './hard-spreading.ts'
+import { breaks, evensOut, hardOf } from './hard-spreading.ts'
 
 export interface PodTopologySpreadArgs {
   readonly defaultingType?: 'System' | 'List'
@@ -174,7 +175,7 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
 
   const wakes = (event: Event, pod: Pod, around: Surroundings): boolean => {
     const constraints = constraintsOf(pod, 'DoNotSchedule', around)
-    return seldom().evensOut(event, pod, constraints)
+    return evensOut(event, pod, constraints)
   }
 
   return {
@@ -182,11 +183,11 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
     looksAt: 'cluster',
     prepare({ pod }, cluster) {
       const constraints = constraintsOf(pod, 'DoNotSchedule', cluster)
-      return constraints.length > 0 ? constraints.map((constraint) => seldom().hardOf(cluster, constraint)) : undefined
+      return constraints.length > 0 ? constraints.map((constraint) => hardOf(cluster, constraint)) : undefined
     },
     filter(_, { slot }, hard) {
       for (const rule of hard) {
-        const broken = seldom().breaks(rule, slot)
+        const broken = breaks(rule, slot)
         if (broken) return broken
       }
       return undefined

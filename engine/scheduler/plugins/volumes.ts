@@ -2,11 +2,12 @@
  * What the volumes of a Pod ask of a node. Most Pods have none that do: the rules are a part of their own, loaded when the first Pod with
  * such a volume comes.
  */
+
 import type { Volume } from '../../api/types.generated.ts'
-import { belongings } from '../late.ts'
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 import type { VolumeRules } from './volume-rules.ts'
+import { VOLUME_RULES } from './volume-rules.ts'
 
 const minds = ({
   persistentVolumeClaim,
@@ -28,10 +29,10 @@ const volumePlugin = (name: keyof VolumeRules): Plugin<ReturnType<VolumeRules[ty
   name,
   looksAt: 'cluster',
   prepare: (incoming, cluster) =>
-    hasVolumes(incoming.pod) ? belongings().VOLUME_RULES[name].prepare(incoming, cluster) : undefined,
+    hasVolumes(incoming.pod) ? VOLUME_RULES[name].prepare(incoming, cluster) : undefined,
   filter: (_, place, judge) => ('reasons' in judge ? judge : judge(place)),
-  wakes: (event, pod) => belongings().VOLUME_RULES[name].wakes(event, pod),
-  wakesFor: (event, pod) => belongings().VOLUME_RULES[name].wakes(event, pod),
+  wakes: (event, pod) => VOLUME_RULES[name].wakes(event, pod),
+  wakesFor: (event, pod) => VOLUME_RULES[name].wakes(event, pod),
   // What they say is read anew for each Pod.
   goesBy: ({ pod }) => (hasVolumes(pod) ? {} : undefined),
 })

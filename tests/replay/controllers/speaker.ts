@@ -12,15 +12,13 @@ export interface Speaker extends Controller {
   readonly sourceFor: (key: Key) => string
 }
 
-const wholeOf = (controller: Controller): Controller => controller.whole?.() ?? controller
-
 /** As recordings call it. */
 export function identityOf(controller: Controller): string {
-  const { identity, name } = wholeOf(controller)
+  const { identity, name } = controller
   return (identity ?? name).replace(/^system:/, '')
 }
 
-const sourceOf = (controller: Controller): string => wholeOf(controller).eventSource ?? identityOf(controller)
+const sourceOf = (controller: Controller): string => controller.eventSource ?? identityOf(controller)
 
 const alone = (controller: Controller): Speaker => ({
   ...controller,

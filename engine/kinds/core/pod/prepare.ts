@@ -8,14 +8,15 @@
 import { filling, withField } from '../../../api/filling.ts'
 import type { KindContext } from '../../../api/kind.ts'
 import type { Pod, PodSpec, PodStatus } from '../../../api/types.generated.ts'
+import { type Millis, timestamp } from '../../../std/time.ts'
 import { withAppArmor } from './app-armor.ts'
+import { withLabelKeys as expandLabelKeys } from './label-keys.ts'
 import { type QualityOfService, qualityOfService } from './quality-of-service.ts'
-import * as seldomModule from './seldom.ts'
-import { behindGates, throughEphemeral, throughResize } from './seldom.ts'
+import { throughEphemeral, throughResize } from './subresource-updates.ts'
 
 /** Keys of labels become expressions once, when the Pod is born: its labels may change later, its wishes not. */
 const withLabelKeys = (spec: PodSpec, labels: Pod['metadata']['labels']): PodSpec =>
-  labels && (spec.affinity || spec.topologySpreadConstraints) ? seldomModule.withLabelKeys(spec, labels) : spec
+  labels && (spec.affinity || spec.topologySpreadConstraints) ? expandLabelKeys(spec, labels) : spec
 
 /** What few Pods say in annotations is kept in their fields. */
 export const withProfiles = (pod: Pod): Pod =>
@@ -33,6 +34,21 @@ const FRESH: Readonly<Record<QualityOfService, PodStatus>> = {
 /** Less than no grace is a second. */
 const withGrace = (spec: PodSpec): PodSpec =>
   spec.terminationGracePeriodSeconds! < 0 ? { ...spec, terminationGracePeriodSeconds: 1 } : spec
+
+type Condition = NonNullable<PodStatus['conditions']>[number]
+
+/** Someone has to open the gates before the scheduler looks at the Pod. */
+export const behindGates = (status: PodStatus, now: Millis): PodStatus => {
+  const condition = {
+    type: 'PodScheduled',
+    status: 'False',
+    reason: 'SchedulingGated',
+    message: 'Scheduling is blocked due to non-empty scheduling gates',
+    lastProbeTime: null,
+    lastTransitionTime: timestamp(now),
+  }
+  return { ...status, conditions: [condition as unknown as Condition] }
+}
 
 export function preparePodCreate(pod: Pod, { now }: Pick<KindContext, 'now'>): Pod {
   const spec = pod.spec && withGrace(withLabelKeys(pod.spec, pod.metadata.labels))

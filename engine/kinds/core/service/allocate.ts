@@ -5,11 +5,12 @@
  * Upstream: pkg/registry/core/service/ipallocator
  * Left out: ranges that are being deleted; more than one range of a family.
  */
+import ipaddr from 'ipaddr.js'
 import type { KindContext } from '../../../api/kind.ts'
 import type { KubeObject } from '../../../api/object.ts'
 import type { Problem } from '../../../api/problem.ts'
 import type { IPFamily, Service, ServiceCIDR, ServiceSpec } from '../../../api/types.generated.ts'
-import { familyOf, familyOfRange, ipaddr } from '../../../api/validate/families.ts'
+import { familyOf, familyOfRange } from '../../../api/validate/families.ts'
 import { invalid } from '../../../api/validate/problems.ts'
 import { contains, nth, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
 import type { ClusterFamilies } from './families.ts'
@@ -38,14 +39,14 @@ const isIPv6Range = (range: string): boolean => range.includes(':')
 /** The address so far into a range. */
 function addressAt(range: string, offset: number): string {
   if (!isIPv6Range(range)) return nth(parseCidr(range), offset)
-  const bytes = ipaddr().parseCIDR(range)[0].toByteArray()
+  const bytes = ipaddr.parseCIDR(range)[0].toByteArray()
   let rest = offset
   for (let i = bytes.length - 1; i >= 0 && rest > 0; i--) {
     rest += bytes[i]!
     bytes[i] = rest & 255
     rest = Math.floor(rest / 256)
   }
-  return ipaddr().fromByteArray(bytes).toString()
+  return ipaddr.fromByteArray(bytes).toString()
 }
 
 const LARGEST_RANGE_BITS = 20
@@ -72,7 +73,7 @@ function freeAddress(range: string, context: KindContext, owner: string): string
 function notIn(address: string, range: string): boolean {
   if (familyOf(address) !== familyOfRange(range)) return true
   return isIPv6Range(range)
-    ? !ipaddr().IPv6.parse(address).match(ipaddr().IPv6.parseCIDR(range))
+    ? !ipaddr.IPv6.parse(address).match(ipaddr.IPv6.parseCIDR(range))
     : !contains(parseCidr(range), parseIpv4(address)!)
 }
 

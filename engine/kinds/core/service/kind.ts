@@ -7,8 +7,9 @@
 import { defineKind } from '../../../api/kind.ts'
 import type { Service } from '../../../api/types.generated.ts'
 import { addressesOf } from './allocate.ts'
+import { prepareServiceUpdate } from './change.ts'
 import { defaultService } from './defaults.ts'
-import { beginServiceCreate, prepareServiceUpdate } from './prepare.ts'
+import { beginServiceCreate } from './prepare.ts'
 
 export const serviceKind = defineKind<Service>({
   resource: 'services',

@@ -4,17 +4,16 @@
  *
  * Upstream: pkg/registry/core/service/{strategy.go,storage/storage.go,storage/alloc.go}
  */
+
 import { invalidStatus } from '../../../api/invalid.ts'
 import type { KindContext } from '../../../api/kind.ts'
 import type { Problem } from '../../../api/problem.ts'
 import type { Status } from '../../../api/status.ts'
 import type { Service, ServiceSpec } from '../../../api/types.generated.ts'
-import { part } from '../../../std/part.ts'
 import { type Allocated, allocateAddresses, clusterFamilies } from './allocate.ts'
 import { settleFamilies } from './families.ts'
+import { withPorts } from './ports.ts'
 import { isExternalName, isLoadBalancer, specOf } from './types.ts'
-
-const seldom = part<typeof import('./seldom.ts')>('services')
 
 /** The one address of a new Service under both its names. */
 const inStep = (spec: ServiceSpec): ServiceSpec =>
@@ -38,7 +37,7 @@ export function allocated(
     ? allocateAddresses(service, settled.spec, old?.clusterIPs ?? [], context)
     : { value: settled.spec }
   if ('problems' in addressed || !takesPorts(addressed.value)) return addressed
-  return seldom().withPorts(service, addressed.value, old, context)
+  return withPorts(service, addressed.value, old, context)
 }
 
 export const refusal = (service: Service, problems: readonly Problem[]): Status =>
@@ -51,7 +50,3 @@ export function beginServiceCreate(service: Service, context: KindContext): Serv
   if ('problems' in result) return refusal(service, result.problems)
   return { ...service, spec: result.value, status: FRESH }
 }
-
-/** Most Services are never changed. */
-export const prepareServiceUpdate: ReturnType<typeof seldom>['prepareServiceUpdate'] = (...change) =>
-  seldom().prepareServiceUpdate(...change)

@@ -1,18 +1,8 @@
-/** Controllers of kinds that few clusters use: their code is loaded when there is something for them to look at. */
-import {
-  controllerOf,
-  isDeleting,
-  type Key,
-  type KubeObject,
-  type OwnerReference,
-  type ResourceName,
-} from '../api/object.ts'
+/** Lets a controller skip the changes that cannot concern it, such as Pod updates in a cluster without Jobs. */
+import { controllerOf, isDeleting, type KubeObject, type OwnerReference, type ResourceName } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { ENDING, OWNERS } from '../client/aspects.ts'
 import type { Change, Controller, View } from '../client/controller.ts'
-import { part } from '../std/part.ts'
-
-export const seldom = part<typeof import('./seldom.ts')>('controllers')
 
 /** Who owns what has changed, and did so before. */
 function ownerOf({ before, after }: Change): OwnerReference | undefined {
@@ -40,16 +30,12 @@ interface Concerns {
   readonly always?: readonly ResourceName[]
 }
 
-type Facts = Pick<Controller, 'inCloud' | 'asksBeyond' | 'readsLive' | 'goesBy'>
-
-/** Stands for a controller of this name until its code is needed. */
-export function late(
-  name: string,
-  workers: number,
+/** The controller of `resource`, with filters that keep unrelated changes from waking it. */
+export function skipWhileIdle(
+  controller: Controller,
   resource: ResourceName,
-  { deleted, only, owner: kind, owned = [], any = [], always = [], ...facts }: Concerns & Facts = {},
+  { deleted, only, owner: kind, owned = [], any = [], always = [] }: Concerns = {},
 ): Controller {
-  const code = (): Controller => seldom().SELDOM.get(name)!
   const sleepsThrough = (change: Change, view: View): boolean => {
     const { resource: changed, after } = change
     if (changed === resource) return only ? !(after && only(after)) : deleted === true && !(after && isDeleting(after))
@@ -59,24 +45,15 @@ export function late(
   // What names an owner that never was may still bear its finalizer.
   const sleepsAmong = (kinds: readonly ResourceName[], changed: ResourceName, aspects: number): boolean =>
     !kinds.includes(resource) && (any.includes(changed) || (owned.includes(changed) && !(aspects & (OWNERS | ENDING))))
-  const keysOf =
-    (watched: ResourceName) =>
-    (change: Change, view: View): readonly Key[] =>
-      code().watches[watched]!(change, view)
-  return {
-    name,
-    workers,
-    ...facts,
-    whole: code,
-    sleepsAmong,
-    sleepsThrough,
-    watches: Object.fromEntries([resource, ...owned, ...any, ...always].map((watched) => [watched, keysOf(watched)])),
-    reconcile: (view, key, memory) => code().reconcile(view, key, memory),
-  }
+  const watched = [resource, ...owned, ...any, ...always]
+  const unlisted = Object.keys(controller.watches).filter((name) => !watched.includes(name))
+  if (unlisted.length > 0)
+    throw new Error(
+      `${controller.name} watches ${unlisted.join(', ')}: add that to its filters in controllers/index.ts`,
+    )
+  const watches = Object.fromEntries(watched.map((name) => [name, controller.watches[name]!]))
+  return { ...controller, sleepsAmong, sleepsThrough, watches }
 }
-
-/** What the cloud-controller-manager is. */
-export const IN_CLOUD = { inCloud: true, asksBeyond: true } as const
 
 /** Whether a Pod claims devices, or was given some. */
 export const claimsDevices = (pod: KubeObject): boolean => {

@@ -1,0 +1,57 @@
+/** Expands matchLabelKeys and mismatchLabelKeys of affinity terms and spread constraints into selector requirements. */
+
+import { every, type Fill, filling, withField } from '../../../api/filling.ts'
+import type {
+  Affinity,
+  LabelSelector,
+  LabelSelectorRequirement,
+  PodAffinityTerm,
+  PodSpec,
+  TopologySpreadConstraint,
+} from '../../../api/types.generated.ts'
+
+type Labels = Readonly<Record<string, string>>
+
+/** "Like me in these labels", said with the labels that I have. Keys that I do not have say nothing. */
+function expressions(keys: readonly string[] | undefined, operator: 'In' | 'NotIn', labels: Labels) {
+  return (keys ?? [])
+    .filter((key) => labels[key] !== undefined)
+    .map((key): LabelSelectorRequirement => ({ key, operator, values: [labels[key]!] }))
+}
+
+interface KeyedSelector {
+  readonly labelSelector?: LabelSelector
+  readonly matchLabelKeys?: readonly string[]
+  readonly mismatchLabelKeys?: readonly string[]
+}
+
+const withKeys =
+  <T extends KeyedSelector>(labels: Labels): Fill<T> =>
+  (term) => {
+    const more = [
+      ...expressions(term.matchLabelKeys, 'In', labels),
+      ...expressions(term.mismatchLabelKeys, 'NotIn', labels),
+    ]
+    if (!term.labelSelector || more.length === 0) return term
+    const matchExpressions = [...(term.labelSelector.matchExpressions ?? []), ...more]
+    return withField(term, 'labelSelector', { ...term.labelSelector, matchExpressions } as T['labelSelector'])
+  }
+
+/** The wishes of a Pod with these labels, with expressions in place of keys. */
+export function withLabelKeys(spec: PodSpec, labels: Labels): PodSpec {
+  const term: Fill<PodAffinityTerm> = withKeys(labels)
+  const ofPods = filling<NonNullable<Affinity['podAffinity'] & Affinity['podAntiAffinity']>>(
+    {},
+    {
+      requiredDuringSchedulingIgnoredDuringExecution: every(term),
+      preferredDuringSchedulingIgnoredDuringExecution: every(filling({}, { podAffinityTerm: term })),
+    },
+  )
+  return filling<PodSpec>(
+    {},
+    {
+      affinity: filling({}, { podAffinity: ofPods, podAntiAffinity: ofPods }),
+      topologySpreadConstraints: every<TopologySpreadConstraint>(withKeys(labels)),
+    },
+  )(spec)
+}

@@ -1,0 +1,38 @@
+/** What an update through the resize or ephemeralcontainers subresource may change in a Pod. */
+
+import { withField } from '../../../api/filling.ts'
+import type { Container, Pod } from '../../../api/types.generated.ts'
+
+type Containers = readonly Container[] | undefined
+
+const sameNames = (some: Containers = [], others: Containers = []): boolean =>
+  some.length === others.length && some.every(({ name }, index) => name === others[index]!.name)
+
+const withNewSizes = (old: Containers, now: Containers = []): Containers =>
+  old?.map((container, index) => {
+    const { resources, resizePolicy } = now[index]!
+    return withField(withField(container, 'resources', resources), 'resizePolicy', resizePolicy)
+  })
+
+/** Of all else that was sent, it is remembered who sent it. */
+const withOwners = (old: Pod, { metadata }: Pod): Pod => ({
+  ...old,
+  metadata: withField(old.metadata, 'managedFields', metadata.managedFields),
+})
+
+/** Containers that do not match are left for the validation to refuse. */
+export function throughResize(pod: Pod, old: Pod): Pod {
+  const [now, before] = [pod.spec, old.spec]
+  if (!now || !before) return pod
+  const match = sameNames(now.containers, before.containers) && sameNames(now.initContainers, before.initContainers)
+  if (!match) return pod
+  return withField(withOwners(old, pod), 'spec', {
+    ...withField(before, 'initContainers', withNewSizes(before.initContainers, now.initContainers)),
+    containers: withNewSizes(before.containers, now.containers)!,
+  })
+}
+
+export function throughEphemeral(pod: Pod, old: Pod): Pod {
+  const spec = old.spec && withField(old.spec, 'ephemeralContainers', pod.spec?.ephemeralContainers)
+  return withField(withOwners(old, pod), 'spec', spec)
+}

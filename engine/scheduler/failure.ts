@@ -1,0 +1,76 @@
+/** Handles a failed scheduling or binding attempt: reports it on the Pod and puts the Pod back in the queue. */
+
+import type { Key } from '../api/object.ts'
+import type { View } from '../client/controller.ts'
+import { unassume } from './cache/snapshot.ts'
+import { priorityOf } from './incoming.ts'
+import type { Pod } from './objects.ts'
+import { type Orders, recordFailed, writeStatus } from './orders.ts'
+import { type QueuedPod, withPod } from './queue.ts'
+import { backoffLimits, type Scheduler } from './slice.ts'
+import { requeue, wake } from './waking.ts'
+
+export type Step = readonly [Scheduler, Orders]
+
+// ---- it fits ----
+
+/** Back to wait, in back-off if something went wrong, else aside until something happens. */
+function putAside(slice: Scheduler, queued: QueuedPod, pod: Pod, refusedBy: readonly string[], view: View): Scheduler {
+  const missed = refusedBy.length > 0
+  const counts = missed ? { misses: queued.misses + 1, errors: 0 } : { errors: queued.errors + 1 }
+  const failed: QueuedPod = { ...queued, ...counts, refusedBy, since: view.now, line: 'unschedulable', event: FAILURE }
+  const queue = missed ? withPod(slice.queue, failed, backoffLimits(slice)) : requeue(slice, failed, pod, FAILURE, view)
+  return { ...slice, queue }
+}
+
+const FAILURE = 'ScheduleAttemptFailure'
+
+const notScheduled = (reason: string, message: string) =>
+  ({ type: 'PodScheduled', status: 'False', reason, message }) as const
+
+/** The Pod waits again and is told why. `nominated`: the node that is promised to it, or '' for none any more. */
+export function fail(
+  slice: Scheduler,
+  queued: QueuedPod,
+  pod: Pod,
+  failure: { readonly reason: string; readonly message: string; readonly refusedBy: readonly string[] },
+  view: View,
+  nominated?: string,
+): Step {
+  const waiting = putAside(slice, queued, pod, failure.refusedBy, view)
+  const condition = notScheduled(failure.reason, failure.message)
+  return [waiting, [recordFailed(pod, failure.message), ...writeStatus(pod, view, condition, nominated)]]
+}
+
+/** A binding was refused: the room is given back, and the Pod is tried again after a back-off. */
+export function bindingFailed(slice: Scheduler, key: Key, says: string, view: View): Step {
+  const pod = view.get<Pod>('pods', key)
+  const snapshot = unassume(slice.snapshot, key)
+  if (snapshot === slice.snapshot) return [slice, []]
+  const freed = { ...slice, snapshot }
+  if (!pod || pod.spec.nodeName) return [freed, []]
+  const woken = wake(freed, { of: 'AssignedPod', change: 'Delete', before: pod }, view)
+  // The ordinal is part of the key in the queue. Pods that fail at the same instant must not share one.
+  const known = { ...woken, queue: { ...woken.queue, lastOrdinal: woken.queue.lastOrdinal + 1 } }
+  return fail(
+    known,
+    returning(pod, key, known, view),
+    pod,
+    { reason: 'SchedulerError', message: says, refusedBy: [] },
+    view,
+  )
+}
+
+/** Its record in the queue is gone since it was taken out; it starts again as one that failed once. */
+const returning = (pod: Pod, key: Key, { queue }: Scheduler, view: View): QueuedPod => ({
+  key,
+  uid: pod.metadata.uid,
+  priority: priorityOf(pod),
+  since: view.now,
+  ordinal: queue.lastOrdinal,
+  misses: 0,
+  errors: 0,
+  refusedBy: [],
+  line: 'active',
+  event: FAILURE,
+})

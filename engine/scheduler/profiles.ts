@@ -1,0 +1,20 @@
+/** The profiles of a scheduler: those of its KubeSchedulerConfiguration, or the default one. */
+
+import type { Configuration } from './configuration.ts'
+import { profilesOf as configuredProfilesOf } from './configured/profiles.ts'
+import { DEFAULT, DEFAULT_SCHEDULER, POST_FILTERS, type Profiles, profileOfPlugins } from './profile.ts'
+
+function defaultProfiles(): Profiles {
+  const plugins = DEFAULT.flatMap(({ make, weight = 1 }) => (make ? { plugin: make({}), weight } : []))
+  const lineup = { everywhere: plugins, filtering: plugins, scoring: plugins, postFilters: POST_FILTERS }
+  return new Map([[DEFAULT_SCHEDULER, profileOfPlugins(DEFAULT_SCHEDULER, 0, lineup)]])
+}
+
+let byDefault: Profiles | undefined
+
+/** The profiles by the name that Pods choose them by (`spec.schedulerName`). */
+export function profilesOf(configuration: Configuration | undefined): Profiles {
+  if (configuration) return configuredProfilesOf(configuration)
+  byDefault ??= defaultProfiles()
+  return byDefault
+}
