@@ -18,7 +18,8 @@ import type { ServedKind } from '../api/schema.ts'
 import { allServed, resourceNameOf } from '../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../etcd/store.ts'
-import { plainFor, strategyFor } from '../kinds/everyday.ts'
+import { strategyFor } from '../kinds/index.ts'
+import { plainKind } from '../kinds/plain.ts'
 import { genericStrategy } from './generic-strategy.ts'
 
 export interface Resource {
@@ -50,7 +51,7 @@ function resourceOf(versions: readonly ServedKind[]): Resource {
   const preferred = versions[0]!
   const { group, plural, kind, namespaced } = preferred
   const name = resourceNameOf(preferred)
-  const strategy = strategyFor(name) ?? genericStrategy(preferred, plainFor(name))
+  const strategy = strategyFor(name) ?? genericStrategy(preferred, plainKind(name))
   return {
     name,
     group,

@@ -12,7 +12,6 @@ import { isStatus, type Status } from '../api/status.ts'
 import { badRequest } from './refusals.ts'
 import type { Options } from './request.ts'
 import type { Resource } from './resources.ts'
-import { rulesOf } from './rules.ts'
 
 export interface Selection {
   readonly labels: Selector
@@ -27,7 +26,7 @@ const OBJECT_FIELDS: Readonly<Record<string, (object: KubeObject) => string>> = 
 }
 
 const readerOf = (resource: Resource, field: string): ((object: never) => string) | undefined =>
-  OBJECT_FIELDS[field] ?? rulesOf(resource).fields?.[field]
+  OBJECT_FIELDS[field] ?? resource.strategy.fields?.[field]
 
 /** Kinds refuse a field that they cannot select by in different words. */
 const REFUSALS: Readonly<Record<ResourceName, (field: string) => string>> = {
@@ -42,7 +41,7 @@ const unknown = (field: string): string =>
   `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`
 
 function refusalFor(resource: Resource, field: string): Status {
-  const words = REFUSALS[resource.name] ?? (rulesOf(resource).fields ? plain : unknown)
+  const words = REFUSALS[resource.name] ?? (resource.strategy.fields ? plain : unknown)
   return badRequest(words(field))
 }
 

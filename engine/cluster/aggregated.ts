@@ -84,11 +84,11 @@ const saying = ({ name, groups }: User) => [
   ...groups.map((group) => ['X-Remote-Group', group] as const),
 ]
 
-const pages = part<typeof import('./pages/index.ts')>('pages')
+const network = part<typeof import('./traffic.ts')>('network')
 
 /** Whoever is asked in the place of the API server. */
 export const answerInstead = (world: World, question: BehindQuestion | PageQuestion): BehindAnswer =>
-  'program' in question ? pages().answerServer(world, question) : answerBehind(world, question)
+  'program' in question ? network().answerServer(world, question) : answerBehind(world, question)
 
 /** The answer of whoever is behind the Service. What it changes in him is kept where the door lends a way to ask. */
 function answerBehind(world: World, { api, user, http, call }: BehindQuestion): BehindAnswer {

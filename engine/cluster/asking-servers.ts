@@ -3,6 +3,7 @@
  *
  * Upstream: nothing; there a packet simply arrives
  */
+
 import { viewOf } from '../client/view.ts'
 import { type Files, noFiles } from '../images/file-tree.ts'
 import type { FetchFailure } from '../images/program.ts'
@@ -14,12 +15,11 @@ import { part } from '../std/part.ts'
 import { getSorted, sortedValues } from '../std/sorted.ts'
 import { atMachine, type Desk, obey } from './components.ts'
 import { arrivedAt, askName, destinationOf, echoFrom, placeOfPod, rulesOf } from './network.ts'
+import { pageFor } from './presets/published.ts'
 import { atOf, machineOf, storeOf, type World, withMachine } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const internet = part<typeof import('./presets/published.ts')>('internet')
-const pages = part<typeof import('./pages/index.ts')>('pages')
-const frontDoor = part<typeof import('./front-door.ts')>('front-door')
+const network = part<typeof import('./traffic.ts')>('network')
 
 interface Server {
   readonly machine: string
@@ -34,7 +34,7 @@ function dialFrom(desk: Desk): Dial {
       protocol: request.isDatagram ? 'udp' : 'tcp',
       attempt: `${desk.world.happened} ${desk.dialled++}`,
     })
-    if ('error' in to) return to.error === 'no-such-host' && !to.after ? internet().pageFor(host, port, request) : to
+    if ('error' in to) return to.error === 'no-such-host' && !to.after ? pageFor(host, port, request) : to
     if ('isApiServer' in to) return { ...askApiServer(desk, request), address: to.address }
     desk.turns ??= new Map()
     desk.turns.set(from.machine, asking)
@@ -48,13 +48,13 @@ function dialFrom(desk: Desk): Dial {
 
 /** What programs of the cluster tell of themselves follows from the world; undefined for what a server in a Pod answers itself. */
 const toldAt = (world: World, to: Server, request: HttpRequest): HttpResponse | undefined =>
-  isDaemon(to.pod) || request.path.startsWith('/metrics') ? pages().answerAt(world, to, request) : undefined
+  isDaemon(to.pod) || request.path.startsWith('/metrics') ? network().answerAt(world, to, request) : undefined
 
 /** The API server is a server like any other, to programs in Pods and to whoever has no kubectl. */
 export function askApiServer(desk: { world: World }, request: HttpRequest, machine?: string): HttpResponse {
   const other = desk.world.controlPlane && controlPlane().instead(desk.world, machine, request)
   if (other) return other
-  const [world, answer] = frontDoor().answerProgram(desk.world, request)
+  const [world, answer] = network().answerProgram(desk.world, request)
   desk.world = world
   return answer
 }

@@ -25,7 +25,7 @@ import { ask, record, type Speaker } from './send.ts'
 import { atOf, cohortOf, machineOf, storeOf, type World, withCohort, withMachine } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const network = part<typeof import('./asking-servers.ts')>('network')
+const network = part<typeof import('./traffic.ts')>('network')
 
 export const SCHEDULER: Speaker = {
   user: { name: 'system:kube-scheduler', groups: ['system:authenticated'] },

@@ -42,7 +42,7 @@ import { requestLatency } from './latency.ts'
 import { ask, record, type Speaker } from './send.ts'
 import { atOf, controllerOfWorld, storeOf, type World, withController } from './world.ts'
 
-const frontDoor = part<typeof import('./front-door.ts')>('front-door')
+const network = part<typeof import('./traffic.ts')>('network')
 
 const BY_NAME: ReadonlyMap<string, Controller> = new Map(controllers.map((controller) => [controller.name, controller]))
 
@@ -111,9 +111,7 @@ function onTaken(world: World, client: string): World {
   const informed = controllerOfWorld(world, client)
   const definition = definitionOf(client)
   const plain = atOf(world)
-  const at = definition.asksBeyond
-    ? { ...plain, answerTo: frontDoor().answering(world, speakerOf(client).user) }
-    : plain
+  const at = definition.asksBeyond ? { ...plain, answerTo: network().answering(world, speakerOf(client).user) } : plain
   const begun = beginWork(informed, definition, storeOf(world), indexRules, at)
   if (begun) return goOn(world, client, begun.client, begun.key, { commands: begun.plan, next: 0 })
   return withController(world, client, { ...informed, wakening: informed.wakening - 1 })
@@ -176,7 +174,7 @@ function carryOut(world: World, client: string, command: AskCommand): readonly [
   if (lost && !lost.answer) return [lost.world, LOST]
   const start = lost?.world ?? world
   const [answered, response]: readonly [World, Response] = command.beyond
-    ? frontDoor().askProvider(start, command.ask)
+    ? network().askProvider(start, command.ask)
     : ask(start, speaker, command.ask)
   const asked = survive(answered, client)
   if (lost) return [sendNews(asked, client, storeOf(start)), LOST]

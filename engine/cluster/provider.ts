@@ -13,8 +13,7 @@ import { deleteSorted, firstSorted, getSorted, setSorted } from '../std/sorted.t
 import { seconds } from '../std/time.ts'
 import { later } from './control.ts'
 import type { CloudDeed } from './fact.ts'
-import { onFault } from './faults/faults.ts'
-import { withFaults } from './faults/machine-faults.ts'
+import { boot, crash, withFaults } from './faults/machine-faults.ts'
 import { keepDisk } from './kept-disks.ts'
 import { nodes } from './presets/cluster.ts'
 import { inCloud } from './presets/in-cloud.ts'
@@ -67,13 +66,13 @@ const withMachine = (cloud: Cloud, name: string, machine: RentedMachine): Cloud 
 function turn(world: World, cloud: Cloud, name: string, isOff: boolean): World {
   const machine = getSorted(cloud.machines, name)
   if (!machine || machine.isOff === isOff) return world
-  const powered = onFault(world, { type: isOff ? 'machine/crashed' : 'machine/booted', machine: name })
+  const powered = isOff ? crash(world, name) : boot(world, name)
   return noticed({ ...powered, cloud: withMachine(cloud, name, { ...machine, isOff }) }, name)
 }
 
 function giveBack(world: World, cloud: Cloud, name: string): World {
   if (!getSorted(cloud.machines, name)) return world
-  const dark = onFault(world, { type: 'machine/crashed', machine: name })
+  const dark = crash(world, name)
   const gone = withFaults(dark, { down: setSorted(dark.faults.down, name, 'for good' as const) })
   return noticed({ ...gone, cloud: { ...cloud, machines: deleteSorted(cloud.machines, name) } }, name)
 }

@@ -14,7 +14,7 @@ import type { Fact } from './fact.ts'
 import { onFault } from './faults/faults.ts'
 import type { World } from './world.ts'
 
-const frontDoor = part<typeof import('./front-door.ts')>('front-door')
+const network = part<typeof import('./traffic.ts')>('network')
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
 const person = part<typeof import('./terminal/person.ts')>('person')
 
@@ -37,7 +37,7 @@ function happen(world: World, fact: Fact): World {
     case 'machine/added':
       return addMachine(world, fact.specification)
     case 'http/arrived':
-      return frontDoor().onHttpFact(world, fact)
+      return network().onHttpFact(world, fact)
     case 'line/entered':
     case 'key/pressed':
     case 'file/saved':

@@ -17,10 +17,10 @@ export interface Speaker {
   readonly source: EventSource
 }
 
-const webhooks = part<typeof import('./asked-webhooks.ts')>('asked-webhooks')
+const network = part<typeof import('./traffic.ts')>('network')
 
 export function send(world: World, request: Request): readonly [World, Response] {
-  if (world.server.isGuarded || world.controlPlane) return webhooks().sendGuarded(world, request)
+  if (world.server.isGuarded || world.controlPlane) return network().sendGuarded(world, request)
   const [server, response] = handle(world.server, request, atOf(world))
   return [server === world.server ? world : { ...world, server }, response]
 }

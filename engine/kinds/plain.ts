@@ -3,6 +3,7 @@
  *
  * Upstream: pkg/printers/internalversion/printers.go, pkg/apis/<group>/v1/defaults.go
  */
+
 import { equalJson } from '../api/equal.ts'
 import { every, type Fill, filling, withField } from '../api/filling.ts'
 import type { AnyStrategy, Cell, Column, KindContext } from '../api/kind.ts'
@@ -45,6 +46,7 @@ import { AGE, age, integer, NAME, NONE, text, truth, UNSET } from './columns.ts'
 import { storage } from './core/persistentvolume/kind.ts'
 import { counted, specChanged } from './doors.ts'
 import { observed, validateFlowSchema, validatePriorityLevel } from './flowcontrol/validate.ts'
+import { ipAddressRules } from './networking/ipaddress/kind.ts'
 import { validateServiceRange, validateServiceRangeUpdate } from './networking/validate-addresses.ts'
 import { preparedSlice, validateSlice, validateSliceUpdate } from './resource/slice.ts'
 import {
@@ -434,6 +436,7 @@ const PLAIN_KINDS: Readonly<Record<ResourceName, object>> = {
   'csistoragecapacities.storage.k8s.io': { validate: validateCapacity, validateUpdate: validateCapacityUpdate },
   'volumeattachments.storage.k8s.io': volumeAttachment,
   'volumeattributesclasses.storage.k8s.io': volumeAttributesClass,
+  'ipaddresses.networking.k8s.io': ipAddressRules,
   'servicecidrs.networking.k8s.io': serviceRange,
   'deviceclasses.resource.k8s.io': {
     nameFormat: longName,

@@ -12,7 +12,6 @@ import { cellsOf, columnsOf, type IncludeObject } from '../../api/table.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
 import type { ObjectList } from '../request.ts'
 import type { Resource } from '../resources.ts'
-import { rulesOf } from '../rules.ts'
 import type { Form } from './accept.ts'
 import { SCALE } from './scale-columns.ts'
 
@@ -70,7 +69,7 @@ function table(body: Answer, form: Form, { resource, now, include }: Canvas): Dr
 
 /** A Scale has columns of its own, whatever it is the scale of. */
 const strategyOf = (resource: Canvas['resource'], [first]: readonly KubeObject[]): AnyStrategy =>
-  first?.kind === 'Scale' ? SCALE : rulesOf(resource)
+  first?.kind === 'Scale' ? SCALE : resource.strategy
 
 const withoutKind = ({ kind: _kind, apiVersion: _version, ...rest }: KubeObject): Draft => rest
 

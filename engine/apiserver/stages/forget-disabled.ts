@@ -6,10 +6,9 @@
  */
 import { withoutEmptyLists } from '../../api/empty-lists.ts'
 import { objectOf, type Stage } from '../exchange.ts'
-import { rulesOf } from '../rules.ts'
 
 export const forgetDisabled: Stage = (exchange) => {
-  const { withoutDisabled } = rulesOf(exchange.resource)
+  const { withoutDisabled } = exchange.resource.strategy
   const object = objectOf(exchange)
   const { custom, type } = exchange.served
   const said = custom ? object : withoutEmptyLists(type, object)

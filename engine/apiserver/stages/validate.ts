@@ -4,16 +4,29 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go (BeforeCreate, BeforeUpdate)
  */
+
+import type { MetadataRules } from '../../api/meta-validation.ts'
 import { metadataProblems } from '../../api/meta-validation.ts'
+import { pathSegment } from '../../api/path-segment.ts'
 import type { Problem } from '../../api/problem.ts'
 import { isStatus } from '../../api/status.ts'
+import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { refuseEscalation } from '../escalation.ts'
 import { type Exchange, objectOf, type Stage, warned } from '../exchange.ts'
 import { kindContext } from '../kind-context.ts'
 import { invalid } from '../refusals.ts'
-import { metadataRules, rulesOf } from '../rules.ts'
+import type { Resource } from '../resources.ts'
 import { lookAsSent } from './as-sent.ts'
 import { updateProblems } from './metadata-looks.ts'
+
+function metadataRules(resource: Resource): MetadataRules {
+  const { metadataLast, nameFormat, plainFinalizers } = resource.strategy
+  return {
+    namespaced: resource.namespaced,
+    name: metadataLast ? pathSegment : (nameFormat ?? dnsSubdomain),
+    plainFinalizers: metadataLast ?? plainFinalizers ?? false,
+  }
+}
 
 const NONE: readonly Problem[] = []
 
@@ -25,7 +38,7 @@ const refusing = (exchange: Exchange, problems: readonly Problem[]): ReturnType<
 /** Through the other doors of an object nobody is warned. */
 function withWarnings(exchange: Exchange): Exchange {
   if (exchange.request.subresource) return exchange
-  const warnings = rulesOf(exchange.resource).warnings?.(exchange.object as never, exchange.old as never)
+  const warnings = exchange.resource.strategy.warnings?.(exchange.object as never, exchange.old as never)
   return warnings ? warned(exchange, warnings) : exchange
 }
 
@@ -44,7 +57,7 @@ const permitted =
 
 export const validateCreate = permitted((exchange, _server, at) => {
   const { resource } = exchange
-  const rules = rulesOf(resource)
+  const rules = resource.strategy
   const object = objectOf(exchange)
   const own = lookAsSent(exchange, (sent) => rules.validate?.(sent as never) ?? NONE)
   if (rules.metadataLast && own.length > 0) return refusing(exchange, own)
@@ -54,7 +67,7 @@ export const validateCreate = permitted((exchange, _server, at) => {
 
 export const validateUpdate = permitted((exchange, _server, at) => {
   const { resource, request } = exchange
-  const { validateFirst, validateUpdate: look, metadataLast } = rulesOf(resource)
+  const { validateFirst, validateUpdate: look, metadataLast } = resource.strategy
   const object = objectOf(exchange)
   const old = exchange.old!
   const door = request.subresource ?? ''

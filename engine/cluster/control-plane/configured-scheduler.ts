@@ -12,12 +12,8 @@ import { readSchedulerFile } from '../../images/scheduler-file.ts'
 import { withOutput } from '../../node/log.ts'
 import { HOST, type Machine } from '../../node/slice.ts'
 import { type Configuration, unsupported } from '../../scheduler/configuration.ts'
-import {
-  configuredScheduler,
-  type ExtenderAnswer,
-  type ExtenderQuestion,
-  throughBinders,
-} from '../../scheduler/configured/index.ts'
+import type { ExtenderAnswer, ExtenderQuestion } from '../../scheduler/configured/asking-extenders.ts'
+import { configuredScheduler, throughBinders } from '../../scheduler/configured/scheduler.ts'
 import type { SchedulerFact } from '../../scheduler/fact.ts'
 import type { Pod } from '../../scheduler/objects.ts'
 import type { Orders } from '../../scheduler/orders.ts'

@@ -19,7 +19,7 @@ import { askServer } from '../asking-servers.ts'
 import { TOKENS } from '../identities.ts'
 import type { World } from '../world.ts'
 
-const frontDoor = part<typeof import('../front-door.ts')>('front-door')
+const network = part<typeof import('../traffic.ts')>('network')
 
 interface Opened {
   readonly forwards?: readonly Forward[]
@@ -61,7 +61,7 @@ function throughApiPort(world: World, port: ApiPort, request: HttpRequest): Answ
     path: `/${request.path.slice(port.prefix.length)}`,
     headers: token === undefined ? headers : [...headers, ['Authorization', `Bearer ${token}`] as const],
   }
-  return frontDoor().answerProgram(world, asked, TOKENS)
+  return network().answerProgram(world, asked, TOKENS)
 }
 
 function throughForward(world: World, { namespace, pod: name, port }: Forward, request: HttpRequest): Answered {

@@ -11,7 +11,6 @@ import type { Problem } from '../../api/problem.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { refersTo } from '../../apiserver/node-authorizer.ts'
 import { podKind } from '../../kinds/core/pod/kind.ts'
-import { podRules } from '../../kinds/core/pod/rules.ts'
 import { sha256 } from '../../std/digests.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import { visitSorted } from '../../std/sorted.ts'
@@ -88,7 +87,7 @@ function podIn(turn: Turn, path: string, text: string): Found {
   const draft = draftIn(text)
   if (typeof draft === 'string') return { path, problem: `${path}: ${draft}, please check config file` }
   const pod = placed(turn, path, draft)
-  const problems = podRules.validate!(pod)
+  const problems = podKind.validate!(pod)
   if (problems.length > 0) return { path, problem: `invalid pod: [${problems.map(told).join(' ')}]` }
   const resource = referenceIn(pod)
   return resource ? { path, problem: `static pods may not reference ${resource}` } : { path, pod }

@@ -1,6 +1,5 @@
 /**
- * What the volumes of a Pod ask of a node. Most Pods have none that do: the rules are a part of their own, loaded when the first Pod with
- * such a volume comes.
+ * What the volumes of a Pod ask of a node. Most Pods have none that do.
  */
 
 import type { Volume } from '../../api/types.generated.ts'

@@ -4,12 +4,17 @@
  *
  * Upstream: pkg/registry/apps/deployment, pkg/apis/apps/{v1/defaults.go,validation}
  */
+
 import { equalJson } from '../../../api/equal.ts'
 import { type Fill, filling, once, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Deployment, DeploymentSpec, DeploymentStrategy } from '../../../api/types.generated.ts'
+import { AGE, age, CONTAINER_COLUMNS, containerCells, NAME, selectorText, text, wide } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
+import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
 import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { workloadWarnings } from '../template-warnings.ts'
+import { validateDeployment, validateDeploymentUpdate } from './validate.ts'
 
 const rolling = { maxUnavailable: '25%', maxSurge: '25%' }
 
@@ -47,4 +52,18 @@ export const deploymentKind = defineKind<Deployment>({
   prepareUpdate: doors,
   bumpsGeneration: (object, old) =>
     specChanged(object, old) || !equalJson(object.metadata.annotations, old.metadata.annotations),
+  withoutDisabled: workloadWithoutDisabled,
+  validate: validateDeployment,
+  validateUpdate: validateDeploymentUpdate,
+  warnings: workloadWarnings,
+  columns: [NAME, text('Ready'), text('Up-to-date'), text('Available'), AGE, ...CONTAINER_COLUMNS, wide('Selector')],
+  row: ({ metadata, spec, status }, nowUnix) => [
+    metadata.name,
+    `${status?.readyReplicas ?? 0}/${spec?.replicas ?? 0}`,
+    status?.updatedReplicas ?? 0,
+    status?.availableReplicas ?? 0,
+    age(metadata.creationTimestamp, nowUnix),
+    ...containerCells(spec?.template.spec?.containers ?? []),
+    selectorText(spec?.selector, ''),
+  ],
 })

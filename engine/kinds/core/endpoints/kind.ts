@@ -3,12 +3,31 @@
  *
  * Upstream: pkg/registry/core/endpoint, pkg/apis/core/v1/defaults.go
  */
+
 import { every, filling } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
-import type { Endpoints } from '../../../api/types.generated.ts'
+import type { EndpointSubset, Endpoints } from '../../../api/types.generated.ts'
+import { AGE, age, firstThree, NAME, NONE, text } from '../../columns.ts'
+import { validateEndpoints } from './validate.ts'
+
+const withPort = (ip: string, port: number): string => (ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`)
+
+/** Port by port. */
+const addresses = ({ addresses = [], ports = [] }: EndpointSubset): readonly string[] =>
+  ports.length === 0
+    ? addresses.map(({ ip }) => ip)
+    : ports.flatMap(({ port }) => addresses.map(({ ip }) => withPort(ip, port)))
 
 export const endpointsKind = defineKind<Endpoints>({
   resource: 'endpoints',
   createsOnUpdate: true,
   defaults: filling<Endpoints>({}, { subsets: every(filling({}, { ports: every(filling({ protocol: 'TCP' })) })) }),
+  validate: validateEndpoints,
+  validateUpdate: validateEndpoints,
+  columns: [NAME, text('Endpoints'), AGE],
+  row: ({ metadata, subsets = [] }, nowUnix) => [
+    metadata.name,
+    subsets.length === 0 ? NONE : firstThree(subsets.flatMap(addresses), ''),
+    age(metadata.creationTimestamp, nowUnix),
+  ],
 })

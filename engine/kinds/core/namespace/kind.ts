@@ -4,9 +4,13 @@
  *
  * Upstream: pkg/registry/core/namespace, pkg/apis/core/{v1/defaults.go,validation}
  */
+
 import { filling, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Namespace } from '../../../api/types.generated.ts'
+import { dnsLabel } from '../../../api/validate/formats.ts'
+import { AGE, age, NAME, text } from '../../columns.ts'
+import { validateNamespace, validateNamespaceUpdate } from './validate.ts'
 
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 
@@ -39,4 +43,14 @@ export const namespaceKind = defineKind<Namespace>({
   prepareCreate,
   beginCreate: labelled,
   prepareUpdate,
+  nameFormat: dnsLabel,
+  validate: validateNamespace,
+  validateUpdate: validateNamespaceUpdate,
+  fields: { 'status.phase': ({ status }) => status?.phase ?? '' },
+  columns: [NAME, text('Status'), AGE],
+  row: ({ metadata, status }, nowUnix) => [
+    metadata.name,
+    status?.phase ?? '',
+    age(metadata.creationTimestamp, nowUnix),
+  ],
 })

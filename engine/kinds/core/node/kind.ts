@@ -4,11 +4,16 @@
  *
  * Upstream: pkg/registry/core/node, pkg/apis/core/{v1/defaults.go,validation}
  */
+
 import { roundedAmounts } from '../../../api/amounts.ts'
-import { filling } from '../../../api/filling.ts'
+import { filling, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Node } from '../../../api/types.generated.ts'
+import { AGE, NAME, text, wide } from '../../columns.ts'
 import { twoDoors } from '../../doors.ts'
+import { nodeRow } from './row.ts'
+import { validateNode, validateNodeUpdate } from './validate.ts'
+import { nodeWarnings } from './warnings.ts'
 
 type Spec = NonNullable<Node['spec']>
 
@@ -18,6 +23,15 @@ function inStep(spec: Spec): Spec {
   if (podCIDR === (podCIDRs[0] ?? '')) return spec
   return podCIDR === '' ? { ...spec, podCIDR: podCIDRs[0]! } : { ...spec, podCIDRs: [podCIDR] }
 }
+
+/** Dynamic kubelet configuration is gone. */
+const withoutConfig = filling<Node>(
+  {},
+  {
+    spec: (spec) => withField(spec, 'configSource', undefined),
+    status: (status) => withField(status, 'config', undefined),
+  },
+)
 
 export const nodeKind = defineKind<Node>({
   resource: 'nodes',
@@ -32,4 +46,26 @@ export const nodeKind = defineKind<Node>({
     },
   ),
   prepareUpdate: twoDoors,
+  withoutDisabled: withoutConfig,
+  validate: validateNode,
+  // Upstream looks at an updated Node twice, as if it were new and as a change, and tells of both.
+  validateUpdate: (node, old, door) => [
+    ...(door === 'status' ? [] : validateNode(node)),
+    ...validateNodeUpdate(node, old),
+  ],
+  warnings: nodeWarnings,
+  fields: { 'spec.unschedulable': ({ spec }) => String(spec?.unschedulable ?? false) },
+  columns: [
+    NAME,
+    text('Status'),
+    text('Roles'),
+    AGE,
+    text('Version'),
+    wide('Internal-IP'),
+    wide('External-IP'),
+    wide('OS-Image'),
+    wide('Kernel-Version'),
+    wide('Container-Runtime'),
+  ],
+  row: nodeRow,
 })

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import type { Pod, PodSpec } from '../../../api/types.generated.ts'
 import { podKind } from './kind.ts'
 import { preparePodUpdate } from './prepare.ts'
-import { podRules } from './rules.ts'
 import '../../../parts/index.ts'
 
 const UNIX = Date.UTC(2026, 0, 5, 9)
@@ -29,9 +28,9 @@ test('a thousand Pods of a template are checked about as fast as one', () => {
     },
   )
   const shared = podKind.defaults!(pod('p', { spec: { containers: [container] } as PodSpec }))
-  podRules.validate!({ ...shared, metadata: { ...shared.metadata, name: 'p-first' } })
+  podKind.validate!({ ...shared, metadata: { ...shared.metadata, name: 'p-first' } })
   const before = looks
-  for (let i = 0; i < 1000; i += 1) podRules.validate!({ ...shared, metadata: { ...shared.metadata, name: `p-${i}` } })
+  for (let i = 0; i < 1000; i += 1) podKind.validate!({ ...shared, metadata: { ...shared.metadata, name: `p-${i}` } })
   expect(looks).toBe(before)
 })
 
@@ -60,7 +59,7 @@ test('a Pod whose container waits says why, and how often it was started again',
       ],
     },
   })
-  expect(podRules.row!(waiting, UNIX).slice(0, 4)).toEqual(['p', '0/1', 'CrashLoopBackOff', '4'])
+  expect(podKind.row!(waiting, UNIX).slice(0, 4)).toEqual(['p', '0/1', 'CrashLoopBackOff', '4'])
 })
 
 test('less than no grace is a second, also for a Pod that is there', () => {

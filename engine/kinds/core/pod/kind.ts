@@ -4,12 +4,19 @@
  *
  * Upstream: pkg/registry/core/pod, pkg/apis/core/{v1/defaults.go,validation}
  */
+
 import { defineKind } from '../../../api/kind.ts'
 import type { Pod } from '../../../api/types.generated.ts'
 import { specChanged } from '../../doors.ts'
 import { defaultPod } from './defaults.ts'
+import { podWithoutDisabled } from './disabled-fields.ts'
+import { podFields } from './fields.ts'
 import { podGracePeriod } from './grace-period.ts'
 import { preparePodCreate, preparePodUpdate, withProfiles } from './prepare.ts'
+import { podColumns, podRow } from './row.ts'
+import { validatePod } from './validate.ts'
+import { validatePodUpdate } from './validate-update.ts'
+import { podWarnings } from './warnings.ts'
 
 export const podKind = defineKind<Pod>({
   resource: 'pods',
@@ -19,4 +26,11 @@ export const podKind = defineKind<Pod>({
   prepareUpdate: preparePodUpdate,
   bumpsGeneration: specChanged,
   gracePeriodSeconds: podGracePeriod,
+  withoutDisabled: podWithoutDisabled,
+  validate: validatePod,
+  validateUpdate: validatePodUpdate,
+  warnings: podWarnings,
+  fields: podFields,
+  columns: podColumns,
+  row: podRow,
 })

@@ -4,12 +4,26 @@
  *
  * Upstream: pkg/registry/core/service, pkg/apis/core/{v1/defaults.go,validation}
  */
+
+import { withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Service } from '../../../api/types.generated.ts'
+import { dnsLabel } from '../../../api/validate/formats.ts'
+import { AGE, NAME, text, wide } from '../../columns.ts'
 import { addressesOf } from './allocate.ts'
 import { prepareServiceUpdate } from './change.ts'
 import { defaultService } from './defaults.ts'
 import { beginServiceCreate } from './prepare.ts'
+import { serviceRow } from './row.ts'
+import { validateService, validateServiceUpdate } from './validate.ts'
+import { serviceWarnings } from './warnings.ts'
+
+/** A name alone has no traffic whose policy one could set; what is no policy at all is refused all the same. */
+function withoutPolicy(service: Service): Service {
+  const { spec } = service
+  const isIdle = spec?.type === 'ExternalName' && ['Cluster', 'Local'].includes(spec.internalTrafficPolicy ?? '')
+  return isIdle ? withField(service, 'spec', withField(spec, 'internalTrafficPolicy', undefined)) : service
+}
 
 export const serviceKind = defineKind<Service>({
   resource: 'services',
@@ -18,4 +32,15 @@ export const serviceKind = defineKind<Service>({
   prepareUpdate: prepareServiceUpdate,
   createsOnUpdate: true,
   companions: addressesOf,
+  nameFormat: dnsLabel,
+  withoutDisabled: withoutPolicy,
+  validate: validateService,
+  validateUpdate: validateServiceUpdate,
+  warnings: serviceWarnings,
+  fields: {
+    'spec.clusterIP': ({ spec }) => spec?.clusterIP ?? '',
+    'spec.type': ({ spec }) => spec?.type ?? '',
+  },
+  columns: [NAME, text('Type'), text('Cluster-IP'), text('External-IP'), text('Port(s)'), AGE, wide('Selector')],
+  row: serviceRow,
 })

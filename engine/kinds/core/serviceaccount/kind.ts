@@ -3,9 +3,11 @@
  *
  * Upstream: pkg/registry/core/serviceaccount
  */
+
 import { every, filling } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ServiceAccount } from '../../../api/types.generated.ts'
+import { AGE, age, NAME } from '../../columns.ts'
 
 /** Of the Secrets that it may use only the names are kept. */
 const namesOnly = filling<ServiceAccount>(
@@ -18,8 +20,17 @@ const namesOnly = filling<ServiceAccount>(
   },
 )
 
+const MOUNTABLE = 'kubernetes.io/enforce-mountable-secrets'
+const MOUNTABLE_WARNING = `metadata.annotations[${MOUNTABLE}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`
+
 export const serviceAccountKind = defineKind<ServiceAccount>({
   resource: 'serviceaccounts',
   prepareCreate: namesOnly,
   prepareUpdate: namesOnly,
+  warnings: ({ metadata }, old) =>
+    metadata.annotations?.[MOUNTABLE] === undefined || old?.metadata.annotations?.[MOUNTABLE] !== undefined
+      ? []
+      : [MOUNTABLE_WARNING],
+  columns: [NAME, AGE],
+  row: ({ metadata }, nowUnix) => [metadata.name, age(metadata.creationTimestamp, nowUnix)],
 })
