@@ -9,7 +9,7 @@ import { behindSince, concerns, type Informed, knowOwnWrites, minds, newsFor } f
 import { viewOf } from '../client/view.ts'
 import { controllers } from '../controllers/index.ts'
 import type { LoggedChange, Store } from '../etcd/store.ts'
-import { isNewsToKubelets } from '../node/kubelet/pod-changes.ts'
+import { isNewsToKubelets } from '../node/kubelet/pod-watch.ts'
 import { isNewsToScheduler, SCHEDULER_WATCHES } from '../scheduler/scheduler.ts'
 import { schedule } from '../std/agenda.ts'
 import { rememberedByText } from '../std/remembered.ts'

@@ -6,28 +6,31 @@
  */
 
 import type { AtClient, ClientFact, Component } from '../client/component.ts'
-import { part } from '../std/part.ts'
 import type { MachineFact } from './fact.ts'
-import { onProcessWoke, signalContainer } from './kubelet/container-process.ts'
+import { signalContainer } from './kubelet/container-process.ts'
+import { onDiskMeasured } from './kubelet/disk-limits.ts'
 import { onSandboxStopped } from './kubelet/end-pod.ts'
-import { host, seldom, staticPods } from './kubelet/late.ts'
-import { onPodChange } from './kubelet/pod-changes.ts'
+import { onHookFinished } from './kubelet/hook-result.ts'
+import { host } from './kubelet/late.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
+import { onPodChange } from './kubelet/pod-watch.ts'
 import { onDue, onRelisted, wake } from './kubelet/pod-worker.ts'
-import { onProbeDue } from './kubelet/probes.ts'
+import { onProbeAnswered, onProbeDue } from './kubelet/probes.ts'
+import { onProcessWoke } from './kubelet/process-finished.ts'
 import { onImagePulled, onPullFailed } from './kubelet/pull-result.ts'
-import { onResizeRetried } from './kubelet/size.ts'
+import { onVolumesRefreshed, refreshVolumes } from './kubelet/refresh-volumes.ts'
+import { onResizeRetried } from './kubelet/resize.ts'
 import { onContainerStarted } from './kubelet/start-containers.ts'
+import { mirrorAnswered, mirrored, onForgotten } from './kubelet/static-pods.ts'
 import { onGraceEnded } from './kubelet/stop-container.ts'
 import { mount, onSandboxCreated } from './kubelet/sync-pod.ts'
 import { statusAnswered, tellAgain } from './kubelet/tell-status.ts'
 import { newTurn } from './new-turn.ts'
 import { kubeletStarted, kubeletStopped, NODE_CREATED, nodeAnswered, onNodeChange, tellNode } from './node.ts'
 import { containerById } from './runtime/runtime.ts'
+import { onContainerTyped, onSessionClosed, onSessionOpened, onSessionTyped } from './session.ts'
 import type { Machine } from './slice.ts'
 import { forgetRecord, keepRecord, recordOf, type Turn } from './turn.ts'
-
-const sessions = part<typeof import('./session.ts')>('sessions')
 
 export type { Machine } from './slice.ts'
 export { newMachine } from './slice.ts'
@@ -56,12 +59,12 @@ const ON_POD: OnPod = {
   'pod/due': (turn, record, { at }) => onDue(turn, record, at),
   'pod/relisted': onRelisted,
   'pod/forgotten': (_turn, record) => record,
-  'mirror/missed': (turn, record) => staticPods().mirrored(turn, record),
+  'mirror/missed': (turn, record) => mirrored(turn, record),
   'resize/retried': (turn, record) => wake(turn, onResizeRetried(turn, record)),
   'status/retried': tellAgain,
-  'volumes/refreshed': (turn, record) => seldom().onVolumesRefreshed(turn, record),
+  'volumes/refreshed': (turn, record) => onVolumesRefreshed(turn, record),
   'deadline/passed': (turn, record) => (record.worker.phase === 'syncing' ? wake(turn, record) : record),
-  'disk/measured': (turn, record) => seldom().onDiskMeasured(turn, record),
+  'disk/measured': (turn, record) => onDiskMeasured(turn, record),
   'mount/retried': (turn, record, { at }) => {
     const { step } = record.worker
     return step?.is === 'mounting' && step.retryAt === at
@@ -76,16 +79,16 @@ const ON_POD: OnPod = {
   'process/killed': withContainerOf((turn, record, container, { signal = 'SIGKILL' }) =>
     signalContainer(turn, record, container, signal),
   ),
-  'container/typed': (turn, record, { container, text }) => sessions().onContainerTyped(turn, record, container, text),
-  'session/opened': (turn, record, fact) => sessions().onSessionOpened(turn, record, fact),
-  'session/typed': (turn, record, { session, text }) => sessions().onSessionTyped(turn, record, session, text),
-  'session/closed': (_turn, record, { session }) => sessions().onSessionClosed(record, session),
+  'container/typed': (turn, record, { container, text }) => onContainerTyped(turn, record, container, text),
+  'session/opened': (turn, record, fact) => onSessionOpened(turn, record, fact),
+  'session/typed': (turn, record, { session, text }) => onSessionTyped(turn, record, session, text),
+  'session/closed': (_turn, record, { session }) => onSessionClosed(record, session),
   'hook/finished': withContainerOf((turn, record, container, { hook, problem }) =>
-    seldom().onHookFinished(turn, record, container, hook, problem),
+    onHookFinished(turn, record, container, hook, problem),
   ),
   'probe/due': (turn, record, { container, probe, at }) => onProbeDue(turn, record, container, probe, at),
   'probe/answered': (turn, record, { container, probe, askedAt, answer }) =>
-    seldom().onProbeAnswered(turn, record, container, probe, askedAt, answer),
+    onProbeAnswered(turn, record, container, probe, askedAt, answer),
 }
 
 /** Facts of the runtime happen whether or not a kubelet looks. */
@@ -105,7 +108,7 @@ function onPodFact(turn: Turn, fact: PodFact): void {
   if (!record || (!isWatching(turn) && !OF_RUNTIME.has(fact.type))) return
   if (fact.type === 'pod/forgotten') {
     forgetRecord(turn, fact.pod)
-    if (turn.machine.manifests) staticPods().onForgotten(turn, record.pod)
+    if (turn.machine.manifests) onForgotten(turn, record.pod)
     return
   }
   const react = ON_POD[fact.type] as (turn: Turn, record: PodRecord, fact: PodFact) => PodRecord
@@ -118,7 +121,7 @@ function onDelivered(turn: Turn, { changes }: Extract<ClientFact, { type: 'chang
     if (change.resource === 'nodes') onNodeChange(turn, change)
     if (!isWatching(turn)) continue
     if (change.resource === 'pods') onPodChange(turn, change)
-    if (change.resource === 'configmaps' || change.resource === 'secrets') seldom().refreshVolumes(turn, change)
+    if (change.resource === 'configmaps' || change.resource === 'secrets') refreshVolumes(turn, change)
   }
 }
 
@@ -127,7 +130,7 @@ function onResponse(turn: Turn, fact: Extract<ClientFact, { type: 'response/arri
   const record = recordOf(turn, fact.tag)
   if (record) keepRecord(turn, statusAnswered(turn, record, fact))
   else if (fact.tag === NODE_CREATED) nodeAnswered(turn, fact)
-  else if (turn.machine.manifests) staticPods().mirrorAnswered(turn, fact)
+  else if (turn.machine.manifests) mirrorAnswered(turn, fact)
 }
 
 function happen(turn: Turn, fact: MachineFact | ClientFact): void {

@@ -15,14 +15,17 @@ import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
 import { visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
 import { LEASE_SECONDS, leaseRenewTime } from './heartbeat.ts'
-import { host, seldom, staticPods } from './kubelet/late.ts'
+import { offerAll } from './kubelet/extended-resources.ts'
+import { host } from './kubelet/late.ts'
 import { added } from './kubelet/pod-changes.ts'
 import { IDLE_WORKER, isOver, NONE, type PodRecord } from './kubelet/pod-record.ts'
 import { wake } from './kubelet/pod-worker.ts'
 import { resumed } from './kubelet/probe-worker.ts'
 import { withStoredReadiness } from './kubelet/reconcile-readiness.ts'
-import { withDelivered } from './kubelet/size.ts'
+import { withDelivered } from './kubelet/resize.ts'
+import { readManifests, withStatic } from './kubelet/static-pods.ts'
 import { FLANNEL_CONDITION, flannelAnnotations, flannelStarts } from './network/flannel.ts'
+import { askOfNode } from './node-patch.ts'
 import { changingStatus, isNetworkReady, type NodeStatus, nodeConditions, nodeStatus } from './node-status.ts'
 import type { Kubelet } from './slice.ts'
 import { after, forgetRecord, keepRecord, record as recordEvent, recordOf, type Turn } from './turn.ts'
@@ -107,13 +110,13 @@ export function takeUpPods(turn: Turn): void {
   // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
   if (turn.machine.pulls.length > 0) turn.machine = { ...turn.machine, pulls: [] }
   const bound = turn.at.view.by<Pod>('pods', 'node', turn.machine.name)
-  const pods = turn.machine.manifests ? staticPods().withStatic(turn, bound) : bound
+  const pods = turn.machine.manifests ? withStatic(turn, bound) : bound
   const wanted = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
   const uids: string[] = []
   visitSorted(turn.machine.pods, (_record, uid) => void uids.push(uid))
   for (const uid of uids) takeUp(turn, withoutUnstarted(recordOf(turn, uid)!), wanted.get(uid))
   for (const [uid, pod] of wanted) if (!recordOf(turn, uid)) keepRecord(turn, added(turn, pod))
-  if (turn.machine.manifests) staticPods().readManifests(turn)
+  if (turn.machine.manifests) readManifests(turn)
 }
 
 /** Containers that were created but not started are created again. */
@@ -212,8 +215,7 @@ export function onNodeChange(turn: Turn, { after: node }: Change): void {
   if (!node) return
   withNodeUid(turn, node)
   const { spec, status } = node as Node
-  if (Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length)
-    seldom().offerAll(turn, node)
+  if (Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length) offerAll(turn, node)
   const podCidr = spec?.podCIDR
   const { network, kubelet, bare } = turn.machine
   if (podCidr === undefined || network.podCidr === podCidr || !kubelet.running || bare) return
@@ -233,20 +235,7 @@ export function startFlannel(turn: Turn, podCidr: string): void {
 function withNodeUid(turn: Turn, { metadata }: KubeObject): void {
   if (turn.machine.kubelet.nodeUid === metadata.uid) return
   withKubelet(turn, { nodeUid: metadata.uid })
-  if (turn.machine.manifests) staticPods().readManifests(turn)
-}
-
-export function askOfNode(turn: Turn, subresource: string, body: Draft, foreseen?: Foreseen): void {
-  const { name } = turn.machine
-  const ask: Ask = {
-    verb: 'patch',
-    patchType: 'strategic',
-    resource: 'nodes',
-    name,
-    body,
-    ...(foreseen && { foreseen }),
-  }
-  turn.orders.push({ do: 'ask', ask: subresource ? { ...ask, subresource } : ask })
+  if (turn.machine.manifests) readManifests(turn)
 }
 
 /** What a patch of its status makes of a Node that is still as it is known. */

@@ -3,8 +3,8 @@
  * They are validated as written, and simulated without that dependency.
  */
 import type { Service } from '../../api/types.generated.ts'
-import { unmodelledSourceOf } from '../../node/kubelet/late.ts'
 import { unsafeSysctlOf } from '../../node/kubelet/seldom-admission.ts'
+import { unmodelledSourceOf } from '../../node/kubelet/volume-source.ts'
 import { isList, isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
 import { type FieldPath, findingAt, titleOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'

@@ -10,9 +10,9 @@ import { sortedKeys } from '../../std/sorted.ts'
 import { seconds } from '../../std/time.ts'
 import type { MachineFact } from '../fact.ts'
 import { MANIFESTS } from '../kubelet/host-path.ts'
-import { staticPods } from '../kubelet/late.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { finished } from '../kubelet/pod-worker.ts'
+import { readManifests } from '../kubelet/static-pods.ts'
 import { kubeletStarted, kubeletStopped, takeUpPods, tellNode } from '../node.ts'
 import { NETWORK_NOT_READY } from '../node-status.ts'
 import type { Kubelet, Machine } from '../slice.ts'
@@ -225,7 +225,7 @@ function onServiceAsked(turn: Turn, { service, verb }: Asked): void {
 function onFilesChanged(turn: Turn): void {
   const hasManifests = turn.machine.manifests !== undefined || filesBelow(turn.machine, MANIFESTS).size > 1
   if (hasManifests && !turn.machine.manifests) turn.machine = { ...turn.machine, manifests: [] }
-  if (hasManifests && turn.machine.kubelet.running) staticPods().readManifests(turn)
+  if (hasManifests && turn.machine.kubelet.running) readManifests(turn)
   turn.machine = { ...turn.machine, services: servicesOf(turn.machine) }
   retryKubelet(turn)
   if ((turn.machine.kubelet.trouble?.message ?? undefined) !== complaintOf(turn)) judgeLater(turn)

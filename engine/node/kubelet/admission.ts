@@ -10,22 +10,22 @@ import type { Pod } from '../../api/types.generated.ts'
 import { allocatableEphemeral, allocatableMemory } from '../node-status.ts'
 import type { Turn } from '../turn.ts'
 import { hostPortsOf } from './container-ports.ts'
-import { seldom } from './late.ts'
 import { claimOf } from './pod-amounts.ts'
 import type { Failure } from './pod-record.ts'
+import { isAmong, outOf, portProblem, sysctlProblem, systemProblem } from './seldom-admission.ts'
 
 export function admissionProblem(turn: Turn, pod: Pod): Failure | undefined {
   return (
-    (pod.spec.os && seldom().systemProblem(turn, pod)) ??
-    (pod.spec.securityContext?.sysctls && seldom().sysctlProblem(turn, pod)) ??
+    (pod.spec.os && systemProblem(turn, pod)) ??
+    (pod.spec.securityContext?.sysctls && sysctlProblem(turn, pod)) ??
     roomProblem(turn, pod) ??
     selectorProblem(turn, pod) ??
-    (hostPortsOf(pod).length > 0 ? seldom().portProblem(turn, pod) : undefined)
+    (hostPortsOf(pod).length > 0 ? portProblem(turn, pod) : undefined)
   )
 }
 
 const tooLittle = (resource: string, requested: number, used: number, capacity: number): Failure | undefined =>
-  requested > 0 && requested > capacity - used ? seldom().outOf(resource, requested, used, capacity) : undefined
+  requested > 0 && requested > capacity - used ? outOf(resource, requested, used, capacity) : undefined
 
 /** In the order in which upstream looks: how many, then each resource. */
 export function roomProblem({ machine }: Turn, pod: Pod): Failure | undefined {
@@ -65,6 +65,6 @@ function selectorProblem(turn: Turn, { spec }: Pod): Failure | undefined {
   const node = turn.at.view.get('nodes', turn.machine.name)
   const labels = node?.metadata.labels ?? turn.machine.labels
   const selected = Object.entries(spec.nodeSelector ?? {}).every(([key, value]) => labels[key] === value)
-  const affine = !terms || seldom().isAmong(terms, labels, turn.machine.name)
+  const affine = !terms || isAmong(terms, labels, turn.machine.name)
   return selected && affine ? undefined : NODE_AFFINITY
 }

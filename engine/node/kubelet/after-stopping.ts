@@ -1,8 +1,9 @@
 /** When the last of the containers that were asked to go is gone, the worker goes on with what it wanted that for. */
+
 import type { Turn } from '../turn.ts'
 import { stopSandbox } from './end-pod.ts'
-import { seldom } from './late.ts'
 import type { PodRecord } from './pod-record.ts'
+import { restartAll } from './restart-all.ts'
 import { failed, startNext } from './start-containers.ts'
 import { signalWaiting } from './stop-container.ts'
 
@@ -17,6 +18,6 @@ export function goOnAfterStopping(turn: Turn, record: PodRecord): PodRecord {
   const { step } = signalled.worker
   if (step?.is === 'starting' && step.failing) return failed(turn, signalled, step.failing)
   if (step?.is === 'killing') return startNext(turn, signalled, step.start, [])
-  if (step?.is === 'restarting') return seldom().restartAll(turn, signalled) || signalled
+  if (step?.is === 'restarting') return restartAll(turn, signalled) || signalled
   return step?.is === 'ending' ? stopSandbox(turn, signalled) : signalled
 }

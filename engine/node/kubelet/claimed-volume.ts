@@ -12,8 +12,8 @@ import { attachmentName, DISK_DRIVER, directoryOf, volumeNameOn } from '../../co
 import { noFiles, textFile } from '../../images/file-tree.ts'
 import { deleteSorted, getSorted, setSorted, visitSorted } from '../../std/sorted.ts'
 import type { Turn } from '../turn.ts'
-import type { MissingReference } from './environment.ts'
 import { isOnHost } from './host-path.ts'
+import type { MissingReference } from './missing-reference.ts'
 
 /** What a volume's own specification says besides what it is. */
 const ABOUT_A_VOLUME: ReadonlySet<string> = new Set([

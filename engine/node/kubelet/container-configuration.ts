@@ -3,14 +3,16 @@
  *
  * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,security_context}.go
  */
+
 import type { Container } from '../../api/types.generated.ts'
 import { standInOf } from '../programs/catalogue.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
 import { readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
-import { containerEnvironment, expand, hasReferences, isMissing, variablesOf } from './environment.ts'
-import { seldom } from './late.ts'
+import { containerEnvironment, expand, hasReferences, variablesOf } from './environment.ts'
+import { isMissing } from './missing-reference.ts'
 import type { Failure, PodRecord } from './pod-record.ts'
+import { missingProfile } from './seccomp.ts'
 import { servicesAround } from './service-environment.ts'
 import { contextFor } from './volume-content.ts'
 
@@ -36,7 +38,7 @@ export function configurationProblem(
 
 function profileProblem(turn: Turn, { pod }: PodRecord, { securityContext }: Container): Failure | undefined {
   const profile = securityContext?.seccompProfile ?? pod.spec.securityContext?.seccompProfile
-  return profile?.localhostProfile ? seldom().missingProfile(turn, profile.localhostProfile) : undefined
+  return profile?.localhostProfile ? missingProfile(turn, profile.localhostProfile) : undefined
 }
 
 /** A path that is put together from variables is known only now. */

@@ -4,6 +4,7 @@
  *
  * Left out: /sys but for the limits, devices other than the usual ones, mount propagation.
  */
+
 import type { Container, VolumeMount } from '../../api/types.generated.ts'
 import {
   directory,
@@ -24,12 +25,17 @@ import { type ContainerRecord, readySandbox } from '../runtime/runtime.ts'
 import { HOST } from '../slice.ts'
 import type { Turn } from '../turn.ts'
 import { controlGroupMount } from './control-group.ts'
-import { isMissing } from './environment.ts'
 import { heldPart, isPart } from './held-parts.ts'
 import { hostnameOf, hostsFile, resolverFile } from './host-names.ts'
-import { host, seldom, unclaimed } from './late.ts'
+import { hostFiles } from './host-path.ts'
+import { filesOfImage } from './image-of-volume.ts'
+import { keepMount } from './kept-files.ts'
+import { host } from './late.ts'
+import { isMissing } from './missing-reference.ts'
 import { inMemory, isRendered, isServiceAccountVolume, renderVolume } from './mount-volumes.ts'
 import type { PodRecord } from './pod-record.ts'
+import { partOfVolume } from './sub-path.ts'
+import { unclaimed } from './volume-source.ts'
 
 const single = (at: string, text: string): Mount => ({
   at,
@@ -53,12 +59,11 @@ function sourceOf(turn: Turn, record: PodRecord, { name, ...mount }: VolumeMount
   const named = record.pod.spec.volumes?.find((candidate) => candidate.name === name)
   const volume = named && unclaimed(turn, record.pod, named)
   if (!volume || isMissing(volume)) return undefined
-  if (volume.image)
-    return { name: '', files: seldom().filesOfImage(turn, volume.image), fileSystem: 'overlay', readOnly: true }
+  if (volume.image) return { name: '', files: filesOfImage(turn, volume.image), fileSystem: 'overlay', readOnly: true }
   if (volume.hostPath)
     return {
       name: `host ${normalPath(volume.hostPath.path)}`,
-      files: seldom().hostFiles(turn, volume.hostPath.path),
+      files: hostFiles(turn, volume.hostPath.path),
       fileSystem: 'ext4',
     }
   const files =
@@ -85,8 +90,7 @@ function volumeMounts(
     const source = sourceOf(turn, record, mount, id)
     if (!source) continue
     const whole = { files: source.files, real: '' }
-    const { files, real } =
-      mount.subPath || mount.subPathExpr ? seldom().partOfVolume(source.files, mount, variables) : whole
+    const { files, real } = mount.subPath || mount.subPathExpr ? partOfVolume(source.files, mount, variables) : whole
     const at = normalPath(mount.mountPath)
     const withRoot = files.size === 0 ? setSorted(noFiles, '', madeLike(source.files, turn.at.now)) : files
     mounts.push({
@@ -158,7 +162,7 @@ export function containerTree(
 export function keepFiles(turn: Turn, record: PodRecord, { tree, before }: ContainerTree): PodRecord {
   let next = record
   tree.mounts.forEach((mount, i) => {
-    if (mount.files !== before[i] && mount.source !== '') next = seldom().keepMount(turn, next, mount)
+    if (mount.files !== before[i] && mount.source !== '') next = keepMount(turn, next, mount)
   })
   return next
 }

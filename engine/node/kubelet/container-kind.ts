@@ -6,11 +6,12 @@
  * Upstream: pkg/apis/core/v1/helper, pkg/kubelet/container/helpers.go
  * Left out: the process namespace of another container.
  */
+
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { rememberedByText } from '../../std/remembered.ts'
 import type { ContainerKind, ContainerRecord, PodRuntime } from '../runtime/runtime.ts'
 import { latestContainer } from '../runtime/runtime.ts'
-import { seldom } from './late.ts'
+import { ruleFor } from './restart-rules.ts'
 
 const NO_CONTAINERS: readonly Container[] = []
 
@@ -58,7 +59,7 @@ export const RESTARTING_ALL = 'RestartingAllContainers'
 
 /** Whether a container that ended with this code is to be started again, whatever becomes of its pod. */
 export function restartsAfter(pod: Pod, container: Container, code: number): boolean {
-  if (hasRules(container) && seldom().ruleFor(container, code)) return true
+  if (hasRules(container) && ruleFor(container, code)) return true
   const policy = container.restartPolicy ?? pod.spec?.restartPolicy ?? 'Always'
   return policy === 'Always' || (policy === 'OnFailure' && code !== 0)
 }

@@ -38,7 +38,7 @@ import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container
 import { userOf } from './container-user.ts'
 import { type Answered, answerFor, listenerOn } from './local-request.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
-import { wake, willBeNoticed } from './pod-worker.ts'
+import { willBeNoticed } from './pod-worker.ts'
 import { wakeProbes } from './probe-schedule.ts'
 import {
   argumentsOf,
@@ -51,7 +51,6 @@ import {
   programFor,
   treeOf,
 } from './process-context.ts'
-import { processFinished } from './process-finished.ts'
 import { terminationMessage } from './termination-message.ts'
 
 /** Of a container the runtime knows nothing of any more. Who was made to begin anew has been counted already. */
@@ -321,13 +320,6 @@ const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram 
   return own && programNamed(own.program)
 }
 
-/** The Pod's status is computed again when a stand-in gains or loses a dependency. */
-function resumeProcess(turn: Turn, record: PodRecord, { id, unmetNeed }: Process): PodRecord {
-  const next = give(turn, record, id, { type: 'woke' })
-  const hasChanged = !unmetNeed !== !processById(next.processes, id)?.unmetNeed
-  return hasChanged && turn.machine.kubelet.running && next.worker.phase === 'syncing' ? wake(turn, next) : next
-}
-
 function reportUnmetNeed(turn: Turn, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
   const container = containerNamed(pod, containerById(runtime, instance.container)!.name)!
   if (container.readinessProbe) return
@@ -339,18 +331,6 @@ function reportUnmetNeed(turn: Turn, { pod, runtime }: PodRecord, instance: Proc
     `Container is not ready: ${unmetNeed}`,
     fieldPathOf(pod, container.name),
   )
-}
-
-/** The time a process waited for has come, or its end is due. */
-export function onProcessWoke(turn: Turn, record: PodRecord, id: string, when: Millis): PodRecord {
-  const instance = processById(record.processes, id)
-  if (instance?.wakeAt !== when) return record
-  if (instance.exiting === undefined) return resumeProcess(turn, record, instance)
-  const container = containerById(record.runtime, instance.container)
-  if (instance.purpose.is !== 'main') return processFinished(turn, record, instance)
-  if (container?.state !== 'running') return record
-  const reason = instance.killedBy === 'OOM' ? 'OOMKilled' : instance.exiting === 0 ? 'Completed' : 'Error'
-  return containerExited(turn, record, container, instance.exiting, reason)
 }
 
 export function signalContainer(

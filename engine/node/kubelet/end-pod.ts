@@ -14,7 +14,7 @@ import { after, around, type Turn } from '../turn.ts'
 import { hold } from './admission.ts'
 import { initContainersOf } from './container-kind.ts'
 import { evictedIfLate } from './deadline.ts'
-import { seldom } from './late.ts'
+import { withoutContainers } from './disk-limits.ts'
 import { NONE, type PodRecord, withWorker } from './pod-record.ts'
 import { generateStatus } from './pod-status.ts'
 import { finished, relistNow } from './pod-worker.ts'
@@ -69,7 +69,7 @@ export function podHasEnded(turn: Turn, record: PodRecord): PodRecord {
   const judged = evictedIfLate(turn, record)
   const last = tellStatus(turn, judged, withFinalPhase(judged, generateStatus(turn, judged, true).status))
   const { eviction } = record.worker
-  const left = eviction && !eviction.fails ? seldom().withoutContainers(last) : last
+  const left = eviction && !eviction.fails ? withoutContainers(last) : last
   const cleared = withWorker({ ...left, volumes: NONE, probes: NONE }, { phase: 'ended', step: null })
   return record.removed ? forgotten(turn, cleared) : deleteWhenDone(turn, cleared)
 }

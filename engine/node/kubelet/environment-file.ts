@@ -7,7 +7,7 @@
 import type { FileKeySelector, Pod } from '../../api/types.generated.ts'
 import { fileTree, isProblem, type Mount, noFiles } from '../../images/file-tree.ts'
 import { recordOf, type Turn } from '../turn.ts'
-import type { MissingReference } from './environment.ts'
+import type { MissingReference } from './missing-reference.ts'
 
 const UNREADABLE: MissingReference = { problem: "couldn't parse env file" }
 

@@ -7,9 +7,10 @@ import type { Container, EnvVar, Pod } from '../../api/types.generated.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import type { Turn } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
-import { type DataHolder, type Found, missing } from './environment.ts'
+import type { DataHolder, Found } from './environment.ts'
 import { fromFile } from './environment-file.ts'
 import { type FieldContext, fieldValue, resourceValue } from './field-reference.ts'
+import { missing } from './missing-reference.ts'
 
 function fromConfigMap(turn: Turn, pod: Pod, variable: EnvVar): Found {
   const { name = '', key, optional } = variable.valueFrom!.configMapKeyRef!

@@ -4,27 +4,21 @@
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), third_party/forked/golang/expansion
  */
+
 import type { KubeObject } from '../../api/object.ts'
 import type { Container, EnvFromSource, Pod } from '../../api/types.generated.ts'
 import type { Environment, Inheritance } from '../runtime/process.ts'
 import type { Turn } from '../turn.ts'
+import { fromReference } from './environment-reference.ts'
 import type { FieldContext } from './field-reference.ts'
-import { seldom } from './late.ts'
+import { decoded } from './held-data.ts'
+import { isMissing, type MissingReference, missing } from './missing-reference.ts'
 import { servicesAround, serviceVariables } from './service-environment.ts'
-
-export interface MissingReference {
-  readonly problem: string
-}
 
 export interface DataHolder extends KubeObject {
   readonly data?: Readonly<Record<string, string>>
   readonly binaryData?: Readonly<Record<string, string>>
 }
-
-export const missing = (problem: string): MissingReference => ({ problem })
-
-export const isMissing = (found: unknown): found is MissingReference =>
-  typeof found === 'object' && found !== null && 'problem' in found
 
 /** `$(NAME)` is replaced if it is known, `$$` stands for a dollar sign. */
 export function expand(text: string, known: ReadonlyMap<string, string>): string {
@@ -42,7 +36,7 @@ function wholeSource(turn: Turn, pod: Pod, source: EnvFromSource): Readonly<Reco
   const reference = configMapRef ?? secretRef
   const resource = configMapRef ? 'configmaps' : 'secrets'
   const object = turn.at.view.get<DataHolder>(resource, `${pod.metadata.namespace}/${reference?.name}`)
-  if (object) return (configMapRef ? object.data : seldom().decoded(object.data)) ?? {}
+  if (object) return (configMapRef ? object.data : decoded(object.data)) ?? {}
   if (reference?.optional) return {}
   return missing(`${configMapRef ? 'configmap' : 'secret'} "${reference?.name}" not found`)
 }
@@ -62,7 +56,7 @@ function addVariables(turn: Turn, container: Container, context: FieldContext, i
   for (const [name, value] of into) known.set(name, value)
   for (const variable of container.env ?? []) {
     const value = variable.valueFrom
-      ? seldom().fromReference(turn, container, variable, context)
+      ? fromReference(turn, container, variable, context)
       : expand(variable.value ?? '', known)
     if (isMissing(value)) return value
     if (value === undefined) continue

@@ -5,7 +5,7 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
-import { askOfNode } from '../node.ts'
+import { askOfNode } from '../node-patch.ts'
 import type { Turn } from '../turn.ts'
 
 export function offerAll(turn: Turn, node: KubeObject): void {

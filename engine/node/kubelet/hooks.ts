@@ -16,9 +16,6 @@ import { askPod, execute } from './container-process.ts'
 
 import type { PodRecord } from './pod-record.ts'
 
-import { onPostStartFinished, postStartFailed } from './start-containers.ts'
-import { hookFailed, onPreStopFinished } from './stop-container.ts'
-
 const hookProcess = (container: ContainerRecord, hook: HookName): string => `${container.id} ${hook}`
 
 type Finish = (delay: number, problem?: string) => void
@@ -95,21 +92,3 @@ export const abandonHook = (record: PodRecord, container: ContainerRecord): PodR
   ...record,
   processes: withoutProcess(record.processes, hookProcess(container, 'preStop')),
 })
-
-export function onHookFinished(
-  turn: Turn,
-  record: PodRecord,
-  container: ContainerRecord,
-  hook: HookName,
-  problem: string | undefined,
-): PodRecord {
-  if (hook === 'preStop') {
-    if (problem !== undefined && record.stopping[container.id]?.stage === 'hook') hookFailed(turn, record, container)
-    return onPreStopFinished(turn, record, container)
-  }
-  const { step } = record.worker
-  // A kubelet that has restarted no longer waits for this hook.
-  if (step?.is !== 'starting' || step.queue[0] !== container.name) return record
-  if (problem !== undefined) return postStartFailed(turn, record, container, problem)
-  return onPostStartFinished(turn, record)
-}

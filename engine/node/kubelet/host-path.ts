@@ -9,7 +9,7 @@ import { ancestors, directory, type FileNode, type Files, normalPath, textFile }
 import { setSorted } from '../../std/sorted.ts'
 import { fileOn, filesBelow, KUBELET_CONFIG, withPart } from '../host/files.ts'
 import { after, type Turn } from '../turn.ts'
-import type { MissingReference } from './environment.ts'
+import type { MissingReference } from './missing-reference.ts'
 
 type HostPath = NonNullable<Volume['hostPath']>
 

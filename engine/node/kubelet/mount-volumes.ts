@@ -5,16 +5,18 @@
  * Upstream: pkg/volume/{emptydir,util}, pkg/kubelet/volumemanager
  * Left out: volumes of storage drivers that a pod names itself, and not by a claim.
  */
+
 import type { Pod, Volume } from '../../api/types.generated.ts'
 import { ancestors, directory, type Files, link, noFiles, parentOf, textFile } from '../../images/file-tree.ts'
 import { setSorted } from '../../std/sorted.ts'
 import { timestamp } from '../../std/time.ts'
 import { readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
-import { isMissing, type MissingReference } from './environment.ts'
-import { seldom, unclaimed, unmodelledSourceOf } from './late.ts'
+import { hostPathProblem, makeHostPath } from './host-path.ts'
+import { isMissing, type MissingReference } from './missing-reference.ts'
 import type { PodRecord } from './pod-record.ts'
 import { type Content, contentOf, contextFor } from './volume-content.ts'
+import { unclaimed, unmodelledSourceOf } from './volume-source.ts'
 
 export interface MountProblem {
   readonly volume: string
@@ -47,8 +49,7 @@ function setUpProblem(turn: Turn, pod: Pod, volume: Volume): string | undefined 
   const unknown = unmodelledSourceOf(volume)
   if (unknown) return `kubefold does not model ${unknown} volumes on machines`
   if (isServiceAccountVolume(volume) || !NEEDS_LOOKING.some((kind) => volume[kind] !== undefined)) return undefined
-  return (volume.hostPath ? seldom().hostPathProblem(turn, volume.hostPath) : contentProblem(turn, pod, volume))
-    ?.problem
+  return (volume.hostPath ? hostPathProblem(turn, volume.hostPath) : contentProblem(turn, pod, volume))?.problem
 }
 
 function contentProblem(turn: Turn, pod: Pod, volume: Volume): MissingReference | undefined {
@@ -111,7 +112,7 @@ export function mountVolumes(turn: Turn, record: PodRecord): PodRecord {
     if (isTokens(named)) continue
     const volume = unclaimed(turn, record.pod, named)
     if (isMissing(volume)) continue
-    if (volume.hostPath) seldom().makeHostPath(turn, volume.hostPath)
+    if (volume.hostPath) makeHostPath(turn, volume.hostPath)
     if (volume.emptyDir) {
       volumes[volume.name] = emptyDirectory(record.pod)
       any = true

@@ -20,7 +20,7 @@ import {
 } from './container-kind.ts'
 import type { PodRecord } from './pod-record.ts'
 import { condemnedBy, isStarted } from './probe-worker.ts'
-import { needsRestart } from './size.ts'
+import { needsRestart } from './resize.ts'
 
 export interface Kill {
   readonly container: ContainerRecord

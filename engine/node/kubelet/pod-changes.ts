@@ -5,43 +5,16 @@
  */
 
 import type { Pod } from '../../api/types.generated.ts'
-import type { Change } from '../../client/controller.ts'
-import { isTerminalPhase, MIRROR } from '../../kinds/core/pod/pod-state.ts'
-import { getSorted } from '../../std/sorted.ts'
+import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { seconds, timestamp } from '../../std/time.ts'
 import { forgetRecord, keepRecord, after as later, record as recordEvent, recordOf, type Turn } from '../turn.ts'
 import { admissionProblem, hold } from './admission.ts'
-import { staticPods } from './late.ts'
 import { sayWhatIsNotModelled } from './not-modelled.ts'
 import { isOver, newRecord, type PodRecord, withWorker } from './pod-record.ts'
 import { wake } from './pod-worker.ts'
 import { withStoredReadiness } from './reconcile-readiness.ts'
-import { concernsUs } from './relevant-change.ts'
-import { recordFrom } from './resting-pod.ts'
-import { deliveredPod, withDelivered } from './size.ts'
+import { withDelivered } from './resize.ts'
 import { deleteWhenDone, tellStatus } from './tell-status.ts'
-
-/** Whether a kubelet learns anything from a change: not of Pods that are on no node yet, and mostly one has told it itself. */
-export function isNewsToKubelets({ before, after }: Change): boolean {
-  const old = before as Pod | undefined
-  const pod = after as Pod | undefined
-  if (!(pod ?? old)?.spec.nodeName) return false
-  return !old || old.metadata.uid !== pod?.metadata.uid || concernsUs(old, pod)
-}
-
-export function onPodChange(turn: Turn, { before, after }: Change): void {
-  const pod = after as Pod | undefined
-  const old = before as Pod | undefined
-  if ((pod ?? old)?.metadata.annotations?.[MIRROR]) {
-    staticPods().onMirrorChange(turn, (pod ?? old)!)
-    return
-  }
-  if (old && old.metadata.uid !== pod?.metadata.uid) removed(turn, old)
-  if (!pod || pod.spec.nodeName !== turn.machine.name) return
-  const kept = getSorted(turn.machine.pods, pod.metadata.uid)
-  if (!kept) keepRecord(turn, added(turn, pod))
-  else if (concernsUs(deliveredPod(kept), pod)) keepRecord(turn, updated(turn, recordFrom(kept), pod))
-}
 
 export function added(turn: Turn, pod: Pod, fresh = newRecord(pod)): PodRecord {
   if (isTerminalPhase(pod.status?.phase)) return deleteWhenDone(turn, withWorker(fresh, { phase: 'ended' }))
@@ -66,7 +39,7 @@ export function added(turn: Turn, pod: Pod, fresh = newRecord(pod)): PodRecord {
 
 const isDeleting = ({ metadata }: Pod): boolean => metadata.deletionTimestamp !== undefined
 
-function updated(turn: Turn, known: PodRecord, pod: Pod): PodRecord {
+export function updated(turn: Turn, known: PodRecord, pod: Pod): PodRecord {
   const record = withStoredReadiness(withDelivered(turn, known, pod), pod)
   const wasDeleting = isDeleting(known.pod)
   if (isDeleting(pod) && !wasDeleting) return beginDeletion(turn, record)

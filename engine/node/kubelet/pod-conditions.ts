@@ -9,8 +9,8 @@ import type { Container, ContainerStatus, Pod, PodCondition } from '../../api/ty
 import { remembered, rememberedByText } from '../../std/remembered.ts'
 import { replaced } from '../../std/sorted.ts'
 import { containersOf, initContainersOf, isSidecar } from './container-kind.ts'
-import { seldom } from './late.ts'
 import type { Phase } from './phase.ts'
+import { gateComplaints } from './readiness-gates.ts'
 
 export type ReadinessGates = NonNullable<Pod['spec']['readinessGates']>
 
@@ -114,7 +114,7 @@ const likeContainers = remembered((containers: ConditionDraft): ConditionDraft =
 export function podReady(pod: Pod, conditions: readonly PodCondition[], containers: ConditionDraft): ConditionDraft {
   const gates = pod.spec.readinessGates
   if (!gates || containers.status !== 'True') return likeContainers(containers)
-  const complaints = seldom().gateComplaints(gates, conditions)
+  const complaints = gateComplaints(gates, conditions)
   return complaints.length === 0 ? yes('Ready') : no('Ready', 'ReadinessGatesNotReady', complaints.join(', '))
 }
 

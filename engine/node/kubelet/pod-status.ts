@@ -14,11 +14,12 @@ import { readySandbox } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
 import { hasRestartRules, initContainersOf } from './container-kind.ts'
 import { ephemeralStatuses, initStatuses, regularStatuses } from './container-status.ts'
-import { seldom } from './late.ts'
 import { type Phase, phaseOf } from './phase.ts'
 import { podAmounts } from './pod-amounts.ts'
 import { conditionOf, containersReady, initialized, mergeConditions, podReady, readyToStart } from './pod-conditions.ts'
 import type { PodRecord } from './pod-record.ts'
+import { actualPod } from './resize.ts'
+import { withRestartOfAll } from './restart-all.ts'
 import { isResizing, resizeConditions } from './size.ts'
 
 type Conditions = readonly PodCondition[]
@@ -160,13 +161,13 @@ export function generateStatus(turn: Turn, record: PodRecord, ended: boolean): G
   }
   addAddress(status, record, address)
   const generated = { status, phase }
-  return hasRestartRules(pod) ? seldom().withRestartOfAll(turn, record, generated) : generated
+  return hasRestartRules(pod) ? withRestartOfAll(turn, record, generated) : generated
 }
 
 /** What is set aside for the pod, and what it has. Of memory it goes on telling what it was first given: no control group knows more. */
 function amounts(record: PodRecord): Pick<PodStatus, 'resources' | 'allocatedResources'> {
   const aside = podAmounts(record.pod)
-  const { resources } = isResizing(record) ? podAmounts(seldom().actualPod(record)) : aside
+  const { resources } = isResizing(record) ? podAmounts(actualPod(record)) : aside
   const told = record.status.phase === 'Running' ? record.status.resources?.requests?.memory : undefined
   if (told === undefined || told === resources?.requests?.memory)
     return resources === aside.resources ? aside : { ...aside, resources: resources! }

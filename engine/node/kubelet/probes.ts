@@ -9,20 +9,31 @@
 
 import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
 import { isFetchFailure } from '../../images/program.ts'
-import { statusOfContainer } from '../../kinds/core/pod/own-names.ts'
+import { containerIdIn, statusOfContainer } from '../../kinds/core/pod/own-names.ts'
 import { instantOf, type Millis, timestamp } from '../../std/time.ts'
-import { type ContainerRecord, readySandbox } from '../runtime/runtime.ts'
-import { at, record as recordEvent, type Turn } from '../turn.ts'
+import type { Process } from '../runtime/process.ts'
+import { type ContainerRecord, containerById, withoutProcess } from '../runtime/runtime.ts'
+import { record as recordEvent, type Turn } from '../turn.ts'
 import { containerNamed, fieldPathOf } from './container-kind.ts'
 import { portNumber } from './container-ports.ts'
 import { askPod } from './container-process.ts'
-import { seldom } from './late.ts'
 import type { Phase } from './phase.ts'
 import { containersReady, podReady, withCondition } from './pod-conditions.ts'
 import type { PodRecord } from './pod-record.ts'
 import { wake } from './pod-worker.ts'
+import {
+  type Asked,
+  addressOf,
+  answerLater,
+  failure,
+  notANumber,
+  SUCCESS,
+  timeoutOf,
+  USER_AGENT,
+} from './probe-answer.ts'
 import { schedule, withWorker } from './probe-schedule.ts'
 import { answered, isReady, nextBeat, type ProbeAnswer, type ProbeKind, probeKey, probeOf } from './probe-worker.ts'
+import { askByCommand, askByConnection, probeProcess } from './seldom-probes.ts'
 import { tellStatus } from './tell-status.ts'
 import { unmetNeedOf } from './unmet-needs.ts'
 
@@ -58,25 +69,16 @@ function mayAsk(turn: Turn, record: PodRecord, kind: ProbeKind, name: string, pr
 
 const isDeleting = ({ pod }: PodRecord): boolean => pod.metadata.deletionTimestamp !== undefined
 
-export const timeoutOf = (probe: Probe): Millis => (probe.timeoutSeconds ?? 1) * 1000
-
-export interface Asked {
-  readonly record: PodRecord
-  /** Undefined: it comes later. */
-  readonly answer: ProbeAnswer | undefined
-  readonly steady: boolean
-}
-
 function ask(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): PodRecord {
   const running = runningContainer(record, container.name)
   if (!running) return record
   const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
   if (unmetNeed) return digest(turn, record, container, kind, failure(unmetNeed), false)
   const asked = probe.exec
-    ? seldom().askByCommand(turn, record, running, kind, probe)
+    ? askByCommand(turn, record, running, kind, probe)
     : probe.httpGet
       ? askByRequest(turn, record, container, kind, probe)
-      : seldom().askByConnection(turn, record, container, kind, probe)
+      : askByConnection(turn, record, container, kind, probe)
   if (!asked.answer) return waitForAnswer(turn, asked.record, container.name, kind)
   return digest(turn, asked.record, container, kind, asked.answer, asked.steady)
 }
@@ -89,27 +91,6 @@ function waitForAnswer(turn: Turn, record: PodRecord, name: string, kind: ProbeK
   return withWorker(record, key, { ...record.probes[key]!, askedAt: turn.at.now })
 }
 
-export const addressOf = (turn: Turn, record: PodRecord): string =>
-  readySandbox(record.runtime)?.ip || turn.machine.identity.address
-
-export const unknown = (output: string): ProbeAnswer => ({ result: 'unknown', output })
-export const failure = (output: string): ProbeAnswer => ({ result: 'failure', output })
-export const SUCCESS: ProbeAnswer = { result: 'success', output: '' }
-
-export function answerLater(
-  turn: Turn,
-  record: PodRecord,
-  name: string,
-  kind: ProbeKind,
-  when: Millis,
-  answer: ProbeAnswer,
-): void {
-  const { uid } = record.pod.metadata
-  at(turn, when, { type: 'probe/answered', pod: uid, container: name, probe: kind, askedAt: turn.at.now, answer })
-}
-
-export const USER_AGENT = ['User-Agent', 'kube-probe/1.36'] as const
-
 function headersOf(probe: Probe): readonly (readonly [string, string])[] {
   const own = (probe.httpGet?.httpHeaders ?? []).map(({ name, value }) => [name, value] as const)
   const has = (header: string) => own.some(([name]) => name.toLowerCase() === header)
@@ -120,9 +101,6 @@ function headersOf(probe: Probe): readonly (readonly [string, string])[] {
     ['Connection', 'close'],
   ]
 }
-
-export const notANumber = (port: string | number): ProbeAnswer =>
-  unknown(`strconv.Atoi: parsing "${port}": invalid syntax`)
 
 function askByRequest(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): Asked {
   const { path = '/', port: wanted, scheme = 'HTTP', host } = probe.httpGet!
@@ -230,4 +208,38 @@ function withResult(turn: Turn, record: PodRecord, container: Container, kind: P
   )
   conditions = withCondition(conditions, containers, observed, now)
   return { ...changed, conditions }
+}
+
+/** A probe's command has ended in time. */
+export function onProbeProcessEnded(
+  turn: Turn,
+  record: PodRecord,
+  running: ContainerRecord,
+  instance: Process,
+  code: number,
+  output: string,
+): PodRecord {
+  if (instance.purpose.is !== 'probe') return record
+  const kind = instance.purpose.probe
+  const worker = record.probes[probeKey(kind, running.name)]
+  const container = containerNamed(record.pod, running.name)
+  if (!container || !worker || worker.askedAt === null) return record
+  return digest(turn, record, container, kind, code === 0 ? SUCCESS : failure(output), !instance.askedTime)
+}
+
+export function onProbeAnswered(
+  turn: Turn,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  askedAt: Millis,
+  answer: ProbeAnswer,
+): PodRecord {
+  const worker = record.probes[probeKey(kind, name)]
+  const container = containerNamed(record.pod, name)
+  if (!container || worker?.askedAt !== askedAt) return record
+  const id = containerIdIn(record.pod, name, worker.containerId)
+  const running = containerById(record.runtime, id)
+  const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record
+  return digest(turn, given, container, kind, answer, false)
 }

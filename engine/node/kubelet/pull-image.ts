@@ -5,6 +5,7 @@
  * Upstream: pkg/kubelet/images/image_manager.go
  * Left out: checking whether a pod may use an image that another pod's credentials fetched, parallel pulls.
  */
+
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type ImageReference, isBadReference, parseImage } from '../../images/registry/image-reference.ts'
 import { type Fetched, fetchConfigured, fetchImage, pullTime } from '../../images/registry/registry.ts'
@@ -17,8 +18,8 @@ import type { Pull } from '../slice.ts'
 import { after, around, record as recordEvent, recordOf, type Turn } from '../turn.ts'
 import { timeLeft } from './back-off.ts'
 import { fieldPathOf } from './container-kind.ts'
-import { seldom } from './late.ts'
 import type { Failure, PodRecord } from './pod-record.ts'
+import { pullCredentials } from './pull-credentials.ts'
 
 export type ImageAnswer =
   | { readonly is: 'here'; readonly image: ImageOnDisk }
@@ -98,7 +99,7 @@ const REFUSING: Millis = 60
 const CHECKING: Millis = 20
 
 const credentialsOf = (turn: Turn, asker: PodRecord | undefined, reference: ImageReference) =>
-  asker?.pod.spec.imagePullSecrets && seldom().pullCredentials(turn, asker.pod, reference)
+  asker?.pod.spec.imagePullSecrets && pullCredentials(turn, asker.pod, reference)
 
 export function fetchFor(turn: Turn, asker: PodRecord | undefined, { image, container }: Pull): Fetched {
   const reference = parseImage(image) as ImageReference

@@ -99,6 +99,7 @@ export function needsRestart({ had }: PodRecord, container: Container): boolean 
 
 /** A container has its new share. */
 export function hasGrown(turn: Turn, record: PodRecord, name: string): PodRecord {
+  if (!record.had[name]) return record
   const grown = { ...record, had: withEntry(record.had, name, undefined) }
   if (!isResizing(grown))
     recordEvent(turn, record.pod, 'Normal', 'ResizeCompleted', `Pod resize completed: ${summary(record.pod)}`)
@@ -107,6 +108,7 @@ export function hasGrown(turn: Turn, record: PodRecord, name: string): PodRecord
 
 /** Every container that need not be restarted for it gets its new share. */
 export function growInPlace(turn: Turn, record: PodRecord): PodRecord {
+  if (!isResizing(record)) return record
   return [...containersOf(record.pod), ...initContainersOf(record.pod)]
     .filter((container) => record.had[container.name] && !needsRestart(record, container))
     .reduce((next, { name }) => hasGrown(turn, next, name), record)
@@ -118,3 +120,17 @@ export const actualPod = ({ pod, had }: PodRecord): Pod =>
     ...pod,
     spec: { ...pod.spec, containers: Object.entries(had).map(([name, resources]) => ({ name, resources })) },
   } as Pod)
+
+const sameResources = (one: readonly Container[], other: readonly Container[]): boolean =>
+  one === other ||
+  one.every((container, at) => other[at] === undefined || equalJson(container.resources, other[at].resources))
+
+const isSameSize = (one: Pod, other: Pod): boolean =>
+  sameResources(containersOf(one), containersOf(other)) && sameResources(initContainersOf(one), initContainersOf(other))
+
+/** The record with the pod as it was delivered now, whose containers may have been given other sizes. */
+export const withDelivered = (turn: Turn, record: PodRecord, pod: Pod): PodRecord =>
+  isSameSize(record.pod, pod) ? { ...record, pod, wanted: null } : resized(turn, record, pod)
+
+export const onResizeRetried = (turn: Turn, record: PodRecord): PodRecord =>
+  record.wanted ? withDelivered(turn, { ...record, wanted: null }, record.wanted.pod) : record

@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/kubelet/status/generate.go (GenerateAllContainersRestartingCondition), pkg/kubelet/container/helpers.go
  */
+
 import type { Container, ContainerStatus, Pod, PodCondition } from '../../api/types.generated.ts'
 import { timestamp } from '../../std/time.ts'
 import { latestContainer } from '../runtime/runtime.ts'
@@ -15,29 +16,14 @@ import { type ConditionDraft, conditionOf, mergedCondition } from './pod-conditi
 import { type PodRecord, withWorker } from './pod-record.ts'
 import type { Generated } from './pod-status.ts'
 import { finished, relistNow } from './pod-worker.ts'
+import { type RestartRule, ruleFor, rulesOf } from './restart-rules.ts'
 import { stopContainers } from './stop-container.ts'
 
 const TYPE = 'AllContainersRestarting'
 
-interface RestartRule {
-  readonly action?: string
-  readonly exitCodes?: { readonly operator?: string; readonly values?: readonly number[] }
-}
-
-const matches = ({ exitCodes }: RestartRule, code: number): boolean => {
-  const listed = exitCodes?.values?.includes(code) ?? false
-  return exitCodes?.operator === 'NotIn' ? !listed : listed
-}
-
-const rulesOf = ({ restartPolicyRules }: Container): readonly RestartRule[] => restartPolicyRules ?? []
-
 const allOf = (pod: Pod): readonly Container[] => [...initContainersOf(pod), ...containersOf(pod)]
 
 const restartsAll = (rule: RestartRule | undefined): boolean => rule?.action === 'RestartAllContainers'
-
-/** What is to be done when a container ends with this code: the first rule that speaks of it decides. */
-export const ruleFor = (container: Container, code: number): RestartRule | undefined =>
-  rulesOf(container).find((rule) => matches(rule, code))
 
 const isUnderWay = ({ status }: PodRecord): boolean => conditionOf(status.conditions ?? [], TYPE)?.status === 'True'
 

@@ -7,33 +7,28 @@
 import type { Container, Probe } from '../../api/types.generated.ts'
 import { HEALTH_CHECK, healthIn } from '../../images/grpc-health.ts'
 import { isFetchFailure } from '../../images/program.ts'
-import { containerIdIn } from '../../kinds/core/pod/own-names.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { hexId } from '../../std/hex-id.ts'
-import type { Millis } from '../../std/time.ts'
-import type { Process } from '../runtime/process.ts'
-import { type ContainerRecord, containerById, withoutProcess } from '../runtime/runtime.ts'
+import type { ContainerRecord } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
-import { containerNamed } from './container-kind.ts'
 import { portNumber } from './container-ports.ts'
 import { askPod, execute } from './container-process.ts'
 import { listenerOn } from './local-request.ts'
 import type { PodRecord } from './pod-record.ts'
-import { type ProbeAnswer, type ProbeKind, probeKey } from './probe-worker.ts'
 import {
   type Asked,
   addressOf,
   answerLater,
-  digest,
   failure,
   notANumber,
   SUCCESS,
   timeoutOf,
   USER_AGENT,
   unknown,
-} from './probes.ts'
+} from './probe-answer.ts'
+import type { ProbeKind } from './probe-worker.ts'
 
-const probeProcess = (container: string, kind: ProbeKind): string => `${container} ${kind} probe`
+export const probeProcess = (container: string, kind: ProbeKind): string => `${container} ${kind} probe`
 
 export function askByCommand(
   turn: Turn,
@@ -96,38 +91,4 @@ function askForHealth(turn: Turn, record: PodRecord, name: string, kind: ProbeKi
   const late = `timeout: failed to connect service "${address}" within ${formatDuration(patience)}: context deadline exceeded`
   answerLater(turn, record, name, kind, turn.at.now + patience, failure(late))
   return { record: asked, answer: undefined, steady: false }
-}
-
-/** A probe's command has ended in time. */
-export function onProbeProcessEnded(
-  turn: Turn,
-  record: PodRecord,
-  running: ContainerRecord,
-  instance: Process,
-  code: number,
-  output: string,
-): PodRecord {
-  if (instance.purpose.is !== 'probe') return record
-  const kind = instance.purpose.probe
-  const worker = record.probes[probeKey(kind, running.name)]
-  const container = containerNamed(record.pod, running.name)
-  if (!container || !worker || worker.askedAt === null) return record
-  return digest(turn, record, container, kind, code === 0 ? SUCCESS : failure(output), !instance.askedTime)
-}
-
-export function onProbeAnswered(
-  turn: Turn,
-  record: PodRecord,
-  name: string,
-  kind: ProbeKind,
-  askedAt: Millis,
-  answer: ProbeAnswer,
-): PodRecord {
-  const worker = record.probes[probeKey(kind, name)]
-  const container = containerNamed(record.pod, name)
-  if (!container || worker?.askedAt !== askedAt) return record
-  const id = containerIdIn(record.pod, name, worker.containerId)
-  const running = containerById(record.runtime, id)
-  const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record
-  return digest(turn, given, container, kind, answer, false)
 }

@@ -5,6 +5,7 @@
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go (startContainer)
  */
+
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { type Millis, minutes } from '../../std/time.ts'
@@ -15,13 +16,14 @@ import { nextBackOff, timeLeft } from './back-off.ts'
 import { configurationProblem } from './container-configuration.ts'
 import { containerNamed, fieldPathOf } from './container-kind.ts'
 import { newContainer, startLikeLast, startProblem, startProcess } from './container-process.ts'
+import { runHook } from './hooks.ts'
+import { volumeAsContainer, volumeFailure } from './image-of-volume.ts'
 import { isImageVolume } from './image-volume.ts'
-import { seldom } from './late.ts'
 import { type Failure, type PodRecord, type StartResult, withEntry, withWorker } from './pod-record.ts'
 import { errorDelay, finished, finishedInSight, jittered, willBeNoticed } from './pod-worker.ts'
 import { contextOf } from './process-context.ts'
 import { ensureImage } from './pull-image.ts'
-import { hasGrown } from './size.ts'
+import { hasGrown } from './resize.ts'
 import { stopContainers } from './stop-container.ts'
 
 const STARTING: Millis = 90
@@ -33,7 +35,7 @@ const waitFor = (record: PodRecord, queue: Queue, results: readonly StartResult[
 
 /** Who wants an image: a container or a volume. */
 const imageUserNamed = (pod: Pod, name: string): Container | undefined =>
-  isImageVolume(name) ? seldom().volumeAsContainer(pod, name) : containerNamed(pod, name)
+  isImageVolume(name) ? volumeAsContainer(pod, name) : containerNamed(pod, name)
 
 /** Starts the first of the queue; it stays the first until it is started or has failed. */
 export function startNext(turn: Turn, record: PodRecord, queue: Queue, results: readonly StartResult[]): PodRecord {
@@ -42,7 +44,7 @@ export function startNext(turn: Turn, record: PodRecord, queue: Queue, results: 
   const container = imageUserNamed(record.pod, name)
   if (!container) return startNext(turn, record, queue.slice(1), results)
   const waiting = waitFor(record, queue, results)
-  const lacking = results[0] && isImageVolume(results[0].container) && seldom().volumeFailure(container, results)
+  const lacking = results[0] && isImageVolume(results[0].container) && volumeFailure(container, results)
   if (lacking) return complain(turn, waiting, container, lacking, lacking.reason)
   const held = heldBack(turn, waiting, container)
   if ('failure' in held) return failed(turn, waiting, held.failure)
@@ -143,7 +145,7 @@ export function onContainerStarted(turn: Turn, record: PodRecord, made: Containe
   recordEvent(turn, record.pod, 'Normal', 'Started', 'Container started', fieldPathOf(record.pod, made.name))
   const running = hasGrown(turn, like ?? startProcess(context), made.name)
   const hook = container.lifecycle?.postStart
-  return hook ? seldom().runHook(turn, running, made, 'postStart', hook) : started(turn, running)
+  return hook ? runHook(turn, running, made, 'postStart', hook) : started(turn, running)
 }
 
 function startFailed(

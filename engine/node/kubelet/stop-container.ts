@@ -4,13 +4,14 @@
  *
  * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,kuberuntime_termination_order}.go
  */
+
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
 import { at, record as recordEvent, type Turn } from '../turn.ts'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
 import { containerExited, signalContainer } from './container-process.ts'
-import { seldom } from './late.ts'
+import { abandonHook, runHook } from './hooks.ts'
 import type { Kill } from './pod-actions.ts'
 import { type PodRecord, type Stopping, withEntry } from './pod-record.ts'
 
@@ -49,7 +50,7 @@ function beginStopping(turn: Turn, record: PodRecord, kill: Kill): PodRecord {
   const begun = withStopping(record, id, stopping)
   if (!hook) return signalWhenItsTurn(turn, begun, kill.container)
   stageEnds(turn, begun, id, deadline)
-  return seldom().runHook(turn, begun, kill.container, 'preStop', hook)
+  return runHook(turn, begun, kill.container, 'preStop', hook)
 }
 
 const stageEnds = (turn: Turn, record: PodRecord, container: string, when: Millis): void =>
@@ -98,7 +99,7 @@ export function onGraceEnded(turn: Turn, record: PodRecord, container: Container
   if (!stopping || stopping.deadline > turn.at.now || container.state !== 'running') return record
   if (stopping.stage === 'hook') {
     hookFailed(turn, record, container)
-    return onPreStopFinished(turn, seldom().abandonHook(record, container), container)
+    return onPreStopFinished(turn, abandonHook(record, container), container)
   }
   return containerExited(turn, record, container, 137, 'Error')
 }

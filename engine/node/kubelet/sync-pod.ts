@@ -15,15 +15,18 @@ import { hostPortsOf } from './container-ports.ts'
 import { deadlineOf, evictedIfLate } from './deadline.ts'
 import { killEverything } from './end-pod.ts'
 import { withImageVolumes } from './image-volume.ts'
-import { host, seldom } from './late.ts'
+import { host } from './late.ts'
 import { mountProblem, mountVolumes } from './mount-volumes.ts'
+import { noNetwork } from './no-network.ts'
 import { containersToStart, NOTHING_TO_DO, type PodActions, podActions } from './pod-actions.ts'
 import { readyToStart, withCondition } from './pod-conditions.ts'
 import { type PodRecord, type Step, withWorker } from './pod-record.ts'
 import { generateStatus } from './pod-status.ts'
 import { errorDelay, finished, finishedInSight } from './pod-worker.ts'
 import { addProbeWorkers, noticeContainers } from './probe-schedule.ts'
-import { growInPlace } from './size.ts'
+import { complainAboutPullSecrets } from './pull-credentials.ts'
+import { growInPlace } from './resize.ts'
+import { restartAll } from './restart-all.ts'
 import { startNext } from './start-containers.ts'
 import { stopContainers } from './stop-container.ts'
 import { tellStatus } from './tell-status.ts'
@@ -63,7 +66,7 @@ export function mount(turn: Turn, record: PodRecord, tries: number): PodRecord {
 const inStep = (record: PodRecord, step: Step): PodRecord => withWorker(record, { step })
 
 function act(turn: Turn, record: PodRecord, delay: Millis): PodRecord {
-  if (record.pod.spec.imagePullSecrets) seldom().complainAboutPullSecrets(turn, record.pod)
+  if (record.pod.spec.imagePullSecrets) complainAboutPullSecrets(turn, record.pod)
   const probed = resize(turn, addProbeWorkers(turn, record, delay))
   const actions = podActions(probed)
   if (actions.sandbox === 'create') return createSandbox(turn, probed, delay)
@@ -94,7 +97,7 @@ export function onSandboxCreated(turn: Turn, record: PodRecord): PodRecord {
   const problem = record.pod.spec.runtimeClassName && host().runtimeProblem(turn, record.pod, step.attempt)
   if (problem) return sandboxFailed(turn, record, problem)
   const ip = addressFor(turn, record)
-  if (ip === undefined) return sandboxFailed(turn, record, seldom().noNetwork(turn, record, step.attempt))
+  if (ip === undefined) return sandboxFailed(turn, record, noNetwork(turn, record, step.attempt))
   const sandbox = { attempt: step.attempt, ready: true, createdAt: turn.at.now, ip }
   const made = { ...record, runtime: withSandbox(record.runtime, sandbox) }
   const told = tellStatus(turn, made, withReadyToStart(turn, made))
@@ -125,7 +128,7 @@ function withReadyToStart(turn: Turn, { status, pod }: PodRecord): PodRecord['st
 
 /** Ends what has to go, then starts what has to come. */
 function perform(turn: Turn, record: PodRecord, actions: PodActions): PodRecord {
-  const restarting = hasRestartRules(record.pod) && seldom().restartAll(turn, record)
+  const restarting = hasRestartRules(record.pod) && restartAll(turn, record)
   if (restarting) return restarting
   if (actions.killPod) return killEverything(turn, record, 'sync')
   const start = withImageVolumes(record.pod, actions.start)

@@ -11,10 +11,10 @@ import type { ClientFact } from '../../client/component.ts'
 import type { Ask } from '../../client/controller.ts'
 import { seconds } from '../../std/time.ts'
 import { after, type Turn } from '../turn.ts'
-import { seldom } from './late.ts'
 import { isOver, type PodRecord } from './pod-record.ts'
 import { isNews } from './pod-status.ts'
 import { concernsUs } from './relevant-change.ts'
+import { statusPatch } from './status-patch.ts'
 
 export const tellStatus = (turn: Turn, record: PodRecord, status: PodStatus): PodRecord =>
   status === record.status ? record : tell(turn, record, status)
@@ -48,7 +48,7 @@ function tell(turn: Turn, record: PodRecord, status = record.status): PodRecord 
 export function withPatch({ foreseen, ...ask }: Ask): Ask {
   if (ask.body) return ask
   const { uid, of, status } = foreseen!
-  return { ...ask, body: seldom().statusPatch(uid, of, status) }
+  return { ...ask, body: statusPatch(uid, of, status) }
 }
 
 /** The last word: the object goes, now that nothing of the pod is left. */

@@ -12,9 +12,10 @@ import { instantOf, seconds } from '../../std/time.ts'
 import { allocatableEphemeral, allocatableMemory } from '../node-status.ts'
 import type { Turn } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
-import { type DataHolder, isMissing, type MissingReference } from './environment.ts'
+import type { DataHolder } from './environment.ts'
 import { type FieldContext, fieldValue, resourceValue } from './field-reference.ts'
-import { seldom } from './late.ts'
+import { filesIn } from './held-data.ts'
+import { isMissing, type MissingReference } from './missing-reference.ts'
 
 export const contextFor = (turn: Turn, pod: Pod, podIp: string): FieldContext => ({
   pod,
@@ -71,7 +72,7 @@ function heldSource({ configMap, secret }: Volume | VolumeProjection): HeldSourc
 
 /** Most Pods mount nothing that has to be decoded. */
 const filesOf = (object: DataHolder): Readonly<Record<string, string>> =>
-  object.kind === 'Secret' || object.binaryData ? seldom().filesIn(object) : (object.data ?? {})
+  object.kind === 'Secret' || object.binaryData ? filesIn(object) : (object.data ?? {})
 
 const MISSING_KEY = {
   configmap: 'configmap references non-existent config key',

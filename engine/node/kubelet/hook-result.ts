@@ -1,0 +1,25 @@
+/** Continues starting or stopping a container when its lifecycle hook has finished. */
+import type { HookName } from '../fact.ts'
+import type { ContainerRecord } from '../runtime/runtime.ts'
+import type { Turn } from '../turn.ts'
+import type { PodRecord } from './pod-record.ts'
+import { onPostStartFinished, postStartFailed } from './start-containers.ts'
+import { hookFailed, onPreStopFinished } from './stop-container.ts'
+
+export function onHookFinished(
+  turn: Turn,
+  record: PodRecord,
+  container: ContainerRecord,
+  hook: HookName,
+  problem: string | undefined,
+): PodRecord {
+  if (hook === 'preStop') {
+    if (problem !== undefined && record.stopping[container.id]?.stage === 'hook') hookFailed(turn, record, container)
+    return onPreStopFinished(turn, record, container)
+  }
+  const { step } = record.worker
+  // A kubelet that has restarted no longer waits for this hook.
+  if (step?.is !== 'starting' || step.queue[0] !== container.name) return record
+  if (problem !== undefined) return postStartFailed(turn, record, container, problem)
+  return onPostStartFinished(turn, record)
+}
