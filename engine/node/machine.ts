@@ -7,11 +7,11 @@
 
 import type { AtClient, ClientFact, Component } from '../client/component.ts'
 import type { MachineFact } from './fact.ts'
+import { host } from './host-part.ts'
 import { signalContainer } from './kubelet/container-process.ts'
 import { onDiskMeasured } from './kubelet/disk-limits.ts'
 import { onSandboxStopped } from './kubelet/end-pod.ts'
 import { onHookFinished } from './kubelet/hook-result.ts'
-import { host } from './kubelet/late.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { onPodChange } from './kubelet/pod-watch.ts'
 import { onDue, onRelisted, wake } from './kubelet/pod-worker.ts'

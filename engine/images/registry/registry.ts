@@ -14,7 +14,7 @@ import type { ImageReference } from './image-reference.ts'
 import type { ImageSettings } from './image-settings.ts'
 import type { ImageUse } from './resolve-image.ts'
 
-const seldom = part<typeof import('./seldom.ts')>('images')
+const seldom = part<typeof import('./seldom.ts')>('programs')
 
 /** A bit more than a gigabit, and some time to ask. */
 const BYTES_PER_MILLI = 60_000

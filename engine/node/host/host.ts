@@ -1,4 +1,5 @@
-/** All that late.ts says only an administrator needs. */
+/** The lazily loaded part for administering a node: its services, its tools and kubeadm. */
+export { kubeadm } from '../kubeadm/kubeadm.ts'
 export { apt, aptCache, aptMark } from './apt.ts'
 export { chroot } from './chroot.ts'
 export { crictl } from './crictl/crictl.ts'

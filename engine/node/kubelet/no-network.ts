@@ -1,7 +1,8 @@
 /** What a kubelet says when a sandbox gets no address. Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, and the plugins' own words */
+
+import { host } from '../host-part.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
 import type { Turn } from '../turn.ts'
-import { host } from './late.ts'
 import type { PodRecord } from './pod-record.ts'
 
 export function noNetwork(turn: Turn, { pod }: PodRecord, attempt: number): string {

@@ -9,6 +9,8 @@ import { tar } from '../../images/archive.ts'
 import { bindNslookup } from '../../images/bind-nslookup.ts'
 import { curl } from '../../images/curl.ts'
 import { dig, getent } from '../../images/dig.ts'
+import { etcdctl } from '../../images/etcd/etcdctl.ts'
+import { etcdutl } from '../../images/etcd/etcdutl.ts'
 import { wget } from '../../images/http-clients.ts'
 import { hostname, id, type Tell, uname, whoami } from '../../images/identity.ts'
 import { listFiles } from '../../images/list-files.ts'
@@ -28,15 +30,11 @@ import {
 } from '../../shell/command.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
-import { part } from '../../std/part.ts'
-import { host } from '../kubelet/late.ts'
+import { host } from '../host-part.ts'
 import { KERNEL_VERSION } from '../slice.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 import { mountOptions, toldMounts } from './shell-files.ts'
-
-export const tools = part<typeof import('./tools/index.ts')>('tools')
-
-const programs = part<typeof import('./seldom.ts')>('programs')
+import { toolNamed } from './tools/index.ts'
 
 type Make = (host: NodeHost) => Command
 
@@ -253,15 +251,17 @@ const KILLED = 137
 const FOREVER = 1e12
 
 /** A machine has them without an image. */
-const ON_MACHINES: ReadonlySet<string> = new Set(['etcdctl', 'etcdutl'])
+const ON_MACHINES: ReadonlyMap<string, NodeProgram> = new Map(
+  Object.entries({ etcdctl, etcdutl } as Record<string, NodeProgram>),
+)
 
 export function containerCommand(name: string, host: NodeHost): Command | undefined {
   const program = host.executable(name)
   if (program) return asCommand(program, host)
   if (!host.files().lstat(`/bin/${name}`)) return undefined
-  if (ON_MACHINES.has(name)) return asCommand(programs().SELDOM[name]!, host)
+  if (ON_MACHINES.has(name)) return asCommand(ON_MACHINES.get(name)!, host)
   const make = Object.hasOwn(OWN, name) ? OWN[name] : undefined
-  return tellingOfOptions(name, make?.(host) ?? shared(name, host) ?? tools().toolNamed(name, host))
+  return tellingOfOptions(name, make?.(host) ?? shared(name, host) ?? toolNamed(name, host))
 }
 
 export const commandNames = (): readonly string[] =>

@@ -5,16 +5,16 @@
  */
 
 import type { FileTree } from '../../images/file-tree.ts'
-import { tools } from './container-commands.ts'
 import { withUsualFiles } from './nginx/usual-files.ts'
 import type { NodeHost } from './node-host.ts'
+import { filesOfProcess } from './tools/processes.ts'
 
 const ROOT = /^\/proc\/(\d+)\/root(\/.*)?$/
 
 /** Which files a path means, and where among them. */
 function behind(host: NodeHost, own: FileTree, path: string): readonly [FileTree, string] {
   const [, pid, inside = ''] = path.startsWith('/proc/') ? (ROOT.exec(path) ?? []) : []
-  const tree = pid === undefined ? undefined : tools().filesOfProcess(host, Number(pid))
+  const tree = pid === undefined ? undefined : filesOfProcess(host, Number(pid))
   return tree ? [tree, inside] : [own, path]
 }
 

@@ -8,14 +8,12 @@ import type { Mount } from '../../images/file-tree.ts'
 import { treeFiles } from '../../images/tree-files.ts'
 import type { ShellFiles } from '../../shell/command.ts'
 import { readDevice } from '../../shell/devices.ts'
-import { part } from '../../std/part.ts'
 import { rightsText } from '../kubelet/capabilities.ts'
 import { oomScoreOf } from '../kubelet/oom-score.ts'
 import { HOST } from '../slice.ts'
 import type { NodeHost } from './node-host.ts'
 import { roomIn } from './room.ts'
-
-const tools = part<typeof import('./tools/index.ts')>('tools')
+import { processesIn } from './tools/processes.ts'
 
 const FIRST_OUTPUT: ReadonlySet<string> = new Set(['/proc/1/fd/1', '/proc/1/fd/2'])
 
@@ -55,7 +53,7 @@ const MANY = 65_536
 
 /** Of the first process, as `ps` shows it. A title that it gave itself is one word. */
 function commandLine(host: NodeHost): string {
-  const [{ command } = { command: '' }] = tools().processesIn(host)
+  const [{ command } = { command: '' }] = processesIn(host)
   return `${command.includes(': ') ? command : command.replaceAll(' ', '\0')}\0`
 }
 

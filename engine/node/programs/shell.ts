@@ -24,10 +24,11 @@ import type { Script } from '../../shell/syntax.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { PATH } from '../kubelet/executable.ts'
-import { commandNames, containerCommand, tools } from './container-commands.ts'
+import { commandNames, containerCommand } from './container-commands.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 import { withProcessRoots } from './process-roots.ts'
 import { shellFiles } from './shell-files.ts'
+import { signalProcess } from './tools/processes.ts'
 
 interface ShellState {
   readonly shell: Shell
@@ -156,7 +157,7 @@ const hostOf = (host: NodeHost): ShellHost => ({
   draw: host.draw,
   command: (name) => containerCommand(name, host),
   commandNames,
-  kill: (pid, signal) => tools().signalProcess(host, pid, signal as SignalName),
+  kill: (pid, signal) => signalProcess(host, pid, signal as SignalName),
   interactive: false,
   columns: 80,
   rows: 24,

@@ -3,7 +3,7 @@
 import { atOnce, type Command, type CommandHost, type Finished } from '../../../shell/command.ts'
 import { openssl } from '../../../shell/commands/openssl/openssl.ts'
 import { part } from '../../../std/part.ts'
-import { host } from '../../kubelet/late.ts'
+import { host } from '../../host-part.ts'
 import { HOST } from '../../slice.ts'
 import type { NodeHost } from '../node-host.ts'
 import { bridge } from './bridge.ts'
@@ -23,7 +23,6 @@ import { telnet } from './telnet.ts'
 
 type Make = (host: NodeHost) => Command
 
-const kubeadm = part<typeof import('../../kubeadm/kubeadm.ts')>('kubeadm')
 const kubectl = part<typeof import('../../../images/kubectl.ts')>('kubectl')
 
 const asked =
@@ -96,7 +95,7 @@ const TOOLS: Readonly<Record<string, Make>> = {
   'iptables-save': asked(iptablesSaveIn),
   ipvsadm: asked(ipvsadm),
   journalctl: onHost('journalctl'),
-  kubeadm: (program) => kubeadm().kubeadm(program),
+  kubeadm: (program) => host().kubeadm(program),
   kubectl: (program) => kubectl().kubectl(program),
   kubelet: withFiles((_host, { argv, files }) => said(argv, `Kubernetes ${host().installedVersion(files, 'kubelet')}`)),
   lsb_release: asked((_host, argv) => lsbRelease(argv)),
@@ -129,8 +128,6 @@ const TOOLS: Readonly<Record<string, Make>> = {
 /** The image has it, and yet it is not here. */
 const unknown = (name: string): Command =>
   atOnce(() => ({ err: `${name}: kubefold does not model this program\n`, code: 1 }))
-
-export { filesOfProcess, processesIn, signalProcess } from './processes.ts'
 
 export const toolNamed = (name: string, host: NodeHost): Command =>
   Object.hasOwn(TOOLS, name) ? TOOLS[name]!(host) : unknown(name)
