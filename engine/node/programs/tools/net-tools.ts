@@ -160,7 +160,7 @@ export function netstat(host: NodeHost, argv: readonly string[]): Finished {
   if (flags.has('r')) return { out: routingTable(host, flags.has('n'), ['  MSS Window  irtt', '    0 0          0']) }
   const which = flags.has('a') ? 'a' : flags.has('l') ? 'l' : ''
   const title = `Active Internet connections (${MIDDLE[which] ?? 'w/o servers'})\n`
-  const owner = flags.has('p') ? 'PID/NodeProgram name    ' : ''
+  const owner = flags.has('p') ? 'PID/Program name    ' : ''
   const head = `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${owner}\n`
   const isTcp = flags.has('t') || !['u', 'w', 'x'].some((letter) => flags.has(letter))
   const rows = (which && isTcp ? listenersIn(host) : []).map(
