@@ -2,12 +2,15 @@
  * The provider of the machines in the world: the cluster's controllers write to its API, and people and accidents touch what it has rented out. A
  * machine that is stopped there loses its power here.
  */
+
 import { failure, type Status } from '../api/status.ts'
 import type { Response } from '../apiserver/request.ts'
 import type { Ask } from '../client/controller.ts'
 import { type Cloud, mended, type RentedMachine, rented, writeCloud } from '../controllers/cloud/cloud.ts'
 import { missing } from '../controllers/cloud/lost-nodes.ts'
 import { DISKS } from '../controllers/csi/disks.ts'
+import { UNINITIALIZED } from '../kinds/core/node/node.ts'
+import type { MachineSpecification } from '../node/slice.ts'
 import { newMachine } from '../node/slice.ts'
 import { deleteSorted, firstSorted, getSorted, setSorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
@@ -16,10 +19,13 @@ import type { CloudDeed } from './fact.ts'
 import { boot, crash, withFaults } from './faults/machine-faults.ts'
 import { keepDisk } from './kept-disks.ts'
 import { nodes } from './presets/cluster.ts'
-import { inCloud } from './presets/in-cloud.ts'
 import { atOf, type World } from './world.ts'
 
-export { bareCloudCluster, cloudCluster } from './presets/in-cloud.ts'
+/** A machine of a cloud does not know where it is: its node begins with a taint, until somebody has asked the provider. */
+export const inCloud = (machine: MachineSpecification): MachineSpecification => ({
+  ...machine,
+  taints: [...(machine.taints ?? []), { key: UNINITIALIZED, value: 'true', effect: 'NoSchedule' }],
+})
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' }
 

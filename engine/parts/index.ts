@@ -1,6 +1,5 @@
 /** All parts at once, for doors that have the whole engine at hand: commands, tests, the library. */
 import './person.ts'
-import './faults.ts'
 import './programs.ts'
 import './network.ts'
 import './host.ts'

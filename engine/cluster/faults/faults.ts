@@ -5,13 +5,11 @@
  * Left out: disks that fill, clocks that drift.
  */
 
-import { part } from '../../std/part.ts'
 import { deleteSorted, setSorted } from '../../std/sorted.ts'
 import type { FaultFact } from '../fact.ts'
 import { linkName, type World } from '../world.ts'
+import { onComponentFault } from './component-faults.ts'
 import { boot, crash, withFaults } from './machine-faults.ts'
-
-const components = part<typeof import('./component-faults.ts')>('faults')
 
 export function onFault(world: World, fact: FaultFact): World {
   const { cut } = world.faults
@@ -25,6 +23,6 @@ export function onFault(world: World, fact: FaultFact): World {
     case 'link/healed':
       return withFaults(world, { cut: deleteSorted(cut, linkName(fact.between)) })
     default:
-      return components().onComponentFault(world, fact)
+      return onComponentFault(world, fact)
   }
 }

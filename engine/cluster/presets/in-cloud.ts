@@ -1,18 +1,12 @@
 /** Clusters on rented machines. */
+
 import { newCloud } from '../../controllers/cloud/cloud.ts'
-import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
-import type { MachineSpecification } from '../../node/slice.ts'
 import { drawing } from '../../std/draw.ts'
 import { minutes } from '../../std/time.ts'
+import { inCloud } from '../provider.ts'
 import { act, settle } from '../run.ts'
 import type { World } from '../world.ts'
 import { type ClusterShape, newCluster, nodes } from './cluster.ts'
-
-/** A machine of a cloud does not know where it is: its node begins with a taint, until somebody has asked the provider. */
-export const inCloud = (machine: MachineSpecification): MachineSpecification => ({
-  ...machine,
-  taints: [...(machine.taints ?? []), { key: UNINITIALIZED, value: 'true', effect: 'NoSchedule' }],
-})
 
 /** A cluster whose machines are about to start, and nobody yet speaks with their provider. */
 export function bareCloudCluster({ machines = nodes(3), seed = 1, ...shape }: ClusterShape): World {
