@@ -3,19 +3,7 @@ import { expect, test, vi } from 'vitest'
 import { hashWorld } from '../../engine/cluster/save.ts'
 import '../../engine/parts/index.ts'
 import { fixedScenario } from './fixed-scenario.ts'
-
-/** As a page does: what needs a part that is missing is done again, once the part is there. */
-async function withParts<T>(work: () => T, loaded: string[]): Promise<T> {
-  const { isMissingPart } = await import('../../engine/std/part.ts')
-  for (;;)
-    try {
-      return work()
-    } catch (thrown) {
-      if (!isMissingPart(thrown)) throw thrown
-      loaded.push(thrown.part)
-      await import(`../../engine/parts/${thrown.part}.ts`)
-    }
-}
+import { withParts } from './with-parts.ts'
 
 test('parts that are loaded in the middle of a scenario change nothing in it', async () => {
   vi.resetModules()
