@@ -41,6 +41,10 @@ test('a part that code asks for is brought under that name', () => {
   expect(asked.filter(([part]) => !index.includes(part))).toEqual([])
 })
 
+test('the engine has at most eight lazy parts', () => {
+  expect(importsOf('engine/parts/index.ts').length).toBeLessThanOrEqual(8)
+})
+
 const BANNED: readonly (readonly [pattern: RegExp, instead: string, exemptFile?: string])[] = [
   [/\bDate\b(?!\w)(?=\s*[.(]|\))/, 'Date: use `now` and engine/std/time.ts'],
   [/\bMath\.random\b/, 'Math.random: use a draw with a purpose'],

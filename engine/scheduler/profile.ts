@@ -1,3 +1,10 @@
+/**
+ * Which plugins a scheduler runs, in which order and with which weight. The order decides whose refusal is told when
+ * several plugins object; the weights decide what counts most among nodes that nobody refused.
+ *
+ * Upstream: pkg/scheduler/apis/config/v1/default_plugins.go, pkg/scheduler/framework/runtime/framework.go
+ * Left out: DefaultBinder as a choice, queue sort other than by priority.
+ */
 import type { AnyPlugin } from './plugin.ts'
 import { dynamicResources } from './plugins/dynamic-resources.ts'
 import { imageLocality } from './plugins/image-locality.ts'

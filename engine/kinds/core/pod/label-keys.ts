@@ -1,4 +1,8 @@
-/** Expands matchLabelKeys and mismatchLabelKeys of affinity terms and spread constraints into selector requirements. */
+/**
+ * Expands matchLabelKeys and mismatchLabelKeys of affinity terms and spread constraints into selector requirements.
+ *
+ * Upstream: pkg/registry/core/pod/strategy.go
+ */
 
 import { every, type Fill, filling, withField } from '../../../api/filling.ts'
 import type {

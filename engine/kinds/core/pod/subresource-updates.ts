@@ -1,4 +1,8 @@
-/** What an update through the resize or ephemeralcontainers subresource may change in a Pod. */
+/**
+ * What an update through the resize or ephemeralcontainers subresource may change in a Pod.
+ *
+ * Upstream: pkg/registry/core/pod/strategy.go
+ */
 
 import { withField } from '../../../api/filling.ts'
 import type { Container, Pod } from '../../../api/types.generated.ts'
