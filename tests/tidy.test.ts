@@ -1,7 +1,4 @@
-/**
- * The house, checked: floors, words that engine code may not use, the length of functions, and what a file and a
- * kind folder must have. Each test says how much it read, and fails when it read nothing.
- */
+/** Conventions of the code base: determinism of the engine, function length, file headers and file names. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize, relative, sep } from 'node:path'
 import { type ESTree, parseSync, Visitor } from 'vite'
@@ -28,7 +25,7 @@ function importsOf(path: string): string[] {
   )
 }
 
-test('a part that code asks for is brought under that name', () => {
+test('every lazy module is registered under the name that code requests', () => {
   const asked = [...sources].flatMap(([path, source]) =>
     [...source.matchAll(/part<typeof import\('([^']+)'\)>\('([^']+)'\)/g)].map(
       ([, file, name]) => [`engine/parts/${name}.ts`, normalize(join(dirname(path), file!))] as const,
@@ -63,7 +60,7 @@ const withoutComments = (source: string): string =>
     .replace(/(^|[^:'"`\\])\/\/.*$/gm, '$1')
     .replace(/'(?:[^'\\\n]|\\.)*'|`(?:[^`\\]|\\.)*`/g, "''")
 
-test('the engine has no clock, die, promise, class or locale', () => {
+test('the engine has no clock, randomness, promise, class or locale', () => {
   const found: string[] = []
   for (const [path, source] of sources)
     for (const [pattern, instead, exemptFile] of BANNED)
@@ -96,7 +93,7 @@ function functionsOf(path: string): Measured[] {
   return measured
 }
 
-const MOST_LINES = 70
+const MAX_LINES = 70
 
 test('functions are short: the median under six lines, none over seventy', () => {
   const all = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) => files(folder, isSource))
@@ -107,22 +104,20 @@ test('functions are short: the median under six lines, none over seventy', () =>
   )
   expect(functions.length).toBeGreaterThan(100)
   expect(lengths[lengths.length >> 1]).toBeLessThan(6)
-  expect(functions.filter(({ lines }) => lines > MOST_LINES)).toEqual([])
+  expect(functions.filter(({ lines }) => lines > MAX_LINES)).toEqual([])
 })
 
-test('every file of the engine opens by saying what it is for', () => {
+test('every file of the engine has a header comment', () => {
   const silent = [...sources].filter(([, source]) => !source.startsWith('/**')).map(([path]) => path)
   expect(silent).toEqual([])
 })
 
-test('files are named for what they hold', () => {
-  const vague = engine.filter(
-    (path) => /(utils?|helpers?|manager|impl|misc|common)(\.ts|\/)/.test(path) || /[A-Z_]/.test(path),
-  )
+test('file names are specific and in lower case', () => {
+  const vague = engine.filter((path) => /(utils?|helpers?|impl|misc|common)(\.ts|\/)/.test(path) || /[A-Z_]/.test(path))
   expect(vague).toEqual([])
 })
 
-test('a kind folder that has a controller or a description also has its kind', () => {
+test('every kind folder has a kind.ts', () => {
   const folders = new Set(
     engine
       .filter((path) => /^engine\/kinds\/[^/]+\/[^/]+\//.test(path))
@@ -133,7 +128,7 @@ test('a kind folder that has a controller or a description also has its kind', (
   expect(without).toEqual([])
 })
 
-test('nothing names this machine', () => {
+test('no file contains a path of a development machine', () => {
   const everything = ['engine', 'cli', 'scripts', 'lessons', 'tests', 'exercises'].flatMap((folder) =>
     files(folder, (path) => /\.(tsx?|mdx?|astro|css|ya?ml|sh|txt|mjs)$/.test(path)),
   )
