@@ -280,7 +280,7 @@ export function goOnWith(work: Work, begun: Errand, undo: Undo): Waits | undefin
     if (isFault(next)) errand = afterFailure(work, errand, next.fault, undo)
     else if (next === 'done') errand = { ...errand, step: errand.step + 1, hooks: 0, isMade: false, since: nowOf(work) }
     else if (next.hooks > errand.hooks) errand = next
-    else return { waits: next as unknown as Progress, lookAgainAfter: PERIOD }
+    else return { waits: next, lookAgainAfter: PERIOD }
   }
 }
 

@@ -76,7 +76,7 @@ export const beginAttachment = (session: Session, attachment: Attachment): Endin
   follow(session, { attachment, step: 'starting', typed: typedIn(session) })
 
 export const followAttachment = ({ session }: Invocation, progress: Progress): Ending => {
-  const stage = progress as unknown as Stage
+  const stage = progress as Stage
   const typed = (stage.typed ?? '') + typedIn(session)
   return follow(session, { ...stage, typed })
 }
@@ -88,12 +88,12 @@ function follow(session: Session, stage: Stage): Ending {
   if (isRefusal(pod)) return pod
   const state = stateOf(pod, attachment.container)
   const terminated = treeAt(state, 'terminated')
-  if (step === 'ending') return terminated ? ended(session, attachment, terminated) : goOn(stage as never, 100)
+  if (step === 'ending') return terminated ? ended(session, attachment, terminated) : goOn(stage, 100)
   if (COMPLETED.includes(String(treeAt(pod, 'status', 'phase')))) return tellLog(session, attachment)
   if (treeAt(state, 'running') || terminated) return join(session, stage)
   if (session.client.now > attachment.until)
     return removed(session, attachment) ?? refuse('timed out waiting for the condition')
-  return { goesOn: stage as never, lookAgainAfter: 100, ...(attachment.stdin && { readsInput: true }) }
+  return { goesOn: stage, lookAgainAfter: 100, ...(attachment.stdin && { readsInput: true }) }
 }
 
 /** The log so far. */

@@ -33,7 +33,7 @@ export function awaitingPods(command: Command & Required<Pick<Command, 'run' | '
     return waitForPod(invocation, command.run, { place: ending.awaits, until })
   }
   const follow: Command['follow'] = (invocation, progress, ended) =>
-    progress.awaited
+    'awaited' in progress
       ? waitForPod(invocation, command.run, progress.awaited as Awaited)
       : command.follow(invocation, progress, ended)
   return { ...command, run, follow }

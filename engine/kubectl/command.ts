@@ -10,7 +10,7 @@ import type { Refusal } from './refusal.ts'
 import type { Session } from './session.ts'
 
 /** Plain data that a running command needs in order to go on later. */
-export type Progress = Readonly<Record<string, unknown>>
+export type Progress = object
 
 /** A command goes on: what it remembers, and when to look again at the latest. */
 export interface GoesOn {

@@ -376,7 +376,7 @@ const proceed = (work: Work, errand: Errand): Waits | undefined =>
 const follow =
   (again?: (work: Work) => Waits | undefined) =>
   (work: Work, progress: Progress): Waits | undefined =>
-    'again' in progress ? again?.(work) : proceed(work, progress as unknown as Errand)
+    'again' in progress ? again?.(work) : proceed(work, progress as Errand)
 
 function test(work: Work): Waits | undefined {
   const [name = ''] = work.args

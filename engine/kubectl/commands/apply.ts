@@ -460,5 +460,5 @@ export const applyCommand: Command = {
   },
   commands: [editLastApplied, setLastApplied, viewLastApplied],
   run,
-  follow: (invocation, progress) => goFurther(invocation, progress as unknown as Walk),
+  follow: (invocation, progress) => goFurther(invocation, progress as Walk),
 }

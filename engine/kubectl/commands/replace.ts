@@ -232,5 +232,5 @@ export const replaceCommand: Command = {
     wait: { kind: 'bool', help: 'Wait until the objects are gone.' },
   },
   run,
-  follow: (invocation, progress) => awaitEnd(invocation, progress as unknown as Forcing),
+  follow: (invocation, progress) => awaitEnd(invocation, progress as Forcing),
 }
