@@ -96,8 +96,8 @@ const objects = new Map<string, Map<Key, KubeObject>>(
 const view: View = {
   now: 0,
   draw: drawing(1),
-  get: (resource, key) => objects.get(resource)?.get(key),
-  list: (resource) => [...(objects.get(resource)?.values() ?? [])],
+  get: (resource, key) => objects.get(resource)?.get(key) as never,
+  list: (resource) => [...(objects.get(resource)?.values() ?? [])] as never,
   by: () => [],
 }
 
