@@ -246,7 +246,10 @@ spec: {accessModes: [${mode}], resources: {requests: {storage: 1Gi}}}`,
   })
 
   test('ReadWriteMany passes', () => {
-    expect(check(withClaim('ReadWriteMany', {})).findings).toEqual([])
+    // Replicas that wait for one new volume are all scheduled to the node that was selected for it, which is a warning.
+    expect(check(withClaim('ReadWriteMany', {})).findings).toMatchObject([
+      { severity: 'warning', rule: 'scenario/node-loss' },
+    ])
   })
 })
 
