@@ -14,7 +14,7 @@ const server = createServer((request, response) => {
 })
 server.listen(0, '127.0.0.1', () => parentPort.postMessage(server.address()))`
 
-test('a page is fetched while the engine waits, and a server that is not there is told', async () => {
+test('fetches synchronously, and reports a refused connection', async () => {
   const server = new Worker(SERVER, { eval: true })
   const [{ port }] = (await once(server, 'message')) as [AddressInfo]
   expect(fetchAtOnce(`http://127.0.0.1:${port}/pod.yaml`)).toEqual({ code: 200, body: 'kind: Pod' })

@@ -105,4 +105,6 @@ export async function handleRequest(gate: Gate, incoming: IncomingMessage, outgo
 }
 
 export const reportBug = ({ method, url }: IncomingMessage, problem: unknown): void =>
-  void process.stderr.write(`kubefold serve: a bug: ${method} ${url}: ${(problem as Error).stack ?? String(problem)}\n`)
+  void process.stderr.write(
+    `kubefold serve: internal error: ${method} ${url}: ${(problem as Error).stack ?? String(problem)}\n`,
+  )

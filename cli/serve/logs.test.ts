@@ -30,7 +30,7 @@ function toldOf(question: KubeletQuestion, seen: World, pace: number): string {
   return text
 }
 
-test.each([0.3, 1, 4, 30])('all that a container prints is told to who follows it and looks every %s s', (pace) => {
+test.each([0.3, 1, 4, 30])('following a log returns all output when polled every %s s', (pace) => {
   const talking = cluster({ nodes: 1 })
   talking.run(
     "kubectl run talker --image=busybox --restart=Never -- sh -c 'echo one; sleep 2; echo two; sleep 2; echo three'",

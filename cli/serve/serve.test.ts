@@ -78,7 +78,7 @@ async function untilRunning(name: string): Promise<void> {
     .toBe('Running')
 }
 
-test('a certificate, a token and nobody in particular are told apart', async () => {
+test('authenticates certificates, tokens and anonymous requests', async () => {
   expect((await ask('/api/v1/nodes')).json()).toMatchObject({ kind: 'NodeList' })
   const jane = { headers: { authorization: 'Bearer sesame' } }
   expect((await ask('/api/v1/nodes', jane)).code).toBe(200)
@@ -86,7 +86,7 @@ test('a certificate, a token and nobody in particular are told apart', async () 
   expect((await ask('/api/v1/nodes', { headers: { authorization: 'Bearer wrong' } })).code).toBe(401)
 })
 
-test('a body in protobuf is taken, and an answer in protobuf given', async () => {
+test('accepts and returns protobuf', async () => {
   const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'greeting' }, data: { hello: 'wörld' } }
   const path = '/api/v1/namespaces/default/configmaps'
   expect((await post(path, PROTOBUF_TYPE, Buffer.from(writeProtobuf(map)!, 'latin1'))).json()).toMatchObject(map)
@@ -94,7 +94,7 @@ test('a body in protobuf is taken, and an answer in protobuf given', async () =>
   expect(readProtobuf(answer.body.toString('latin1'))).toMatchObject({ value: map })
 })
 
-test('too much, and what makes no sense, is refused and the server goes on', async () => {
+test('rejects oversized and malformed bodies and keeps serving', async () => {
   const type = 'application/json'
   const big = await post(PODS, type, Buffer.alloc(50_000_000)).catch((error: Error) => error)
   if (!(big instanceof Error)) expect(big.json()).toMatchObject({ code: 413, reason: 'RequestEntityTooLarge' })
@@ -105,7 +105,7 @@ test('too much, and what makes no sense, is refused and the server goes on', asy
   expect((await ask('/version')).json()).toMatchObject({ gitVersion: 'v1.36.3' })
 })
 
-test('plain HTTP is told what it met', async () => {
+test('answers plain HTTP with an error', async () => {
   const body = await new Promise<string>((resolve) => {
     const request = httpRequest({ host: '127.0.0.1', port: listener.port }, (response) => {
       response.on('data', (piece: Buffer) => resolve(piece.toString()))
@@ -115,7 +115,7 @@ test('plain HTTP is told what it met', async () => {
   expect(body).toBe('Client sent an HTTP request to an HTTPS server.\n')
 })
 
-test('a watch tells of what happens, one event a line, until its time is up', async () => {
+test('streams one watch event per line until the timeout', async () => {
   const watching = ask(`/api/v1/namespaces/default/configmaps?watch=1&timeoutSeconds=20`)
   await post('/api/v1/namespaces/default/configmaps', 'application/json', '{"metadata":{"name":"news"}}')
   const lines = (await watching).body.toString().trim().split('\n')
@@ -194,7 +194,7 @@ test('a command is run in a container, is given input, and its exit code comes b
   await expect(exec('nobody', ['true'])).rejects.toThrow('404')
 })
 
-test('what is typed at the first process of a container is run there', async () => {
+test('attach forwards stdin to the main process', async () => {
   const { spec } = pod('prompt', 'sh')
   const containers = [{ ...spec.containers[0], stdin: true, stdinOnce: true, tty: true }]
   await post(
@@ -207,7 +207,7 @@ test('what is typed at the first process of a container is run there', async () 
   expect(said[1]).toBe('hostname\r\nprompt\r\n/ # ')
 })
 
-test('a request is passed on to a server in a Pod, or behind a Service', async () => {
+test('proxies requests to Pods and Services', async () => {
   const server = pod('server')
   await post(
     PODS,

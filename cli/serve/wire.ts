@@ -19,7 +19,7 @@ export function readBytes(request: IncomingMessage): Promise<Buffer | undefined>
     })
     request.on('end', () => resolve(Buffer.concat(pieces)))
     request.on('error', reject)
-    request.on('close', () => reject(new Error('the client went away')))
+    request.on('close', () => reject(new Error('the client disconnected')))
   })
 }
 

@@ -6,7 +6,7 @@ import '../parts/index.ts'
 const configMaps = servedKind('configmaps')!
 const read = (text: string) => decodeBody({ text }, configMaps, 'Strict')
 
-test('a body without kind and version is taken as the door’s own', () => {
+test('kind and apiVersion default to those of the endpoint', () => {
   const wanted = { object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: {} }, strictErrors: [] }
   expect(read('{}')).toEqual(wanted)
   expect(read('null')).toEqual(wanted)
@@ -44,7 +44,7 @@ test('another kind or version is refused', () => {
   })
 })
 
-test('what does not decode is told with kind and version', () => {
+test('decoding errors name the kind and version', () => {
   expect(read('{"data":{"a":1.0}}')).toEqual({
     problem:
       'ConfigMap in version "v1" cannot be handled as a ConfigMap: json: cannot unmarshal number into Go struct field ConfigMap.data of type string',

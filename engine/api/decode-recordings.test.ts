@@ -42,7 +42,7 @@ function kindAt(path: string): ServedKind {
   return allServed().find((kind) => kind.group === group && kind.version === version && kind.plural === plural)!
 }
 
-recorded('what was stored decodes to itself, and what was refused as undecodable is refused in the same words', () => {
+recorded('stored objects decode cleanly, and undecodable ones fail with the same message', () => {
   let stored = 0
   let refused = 0
   for (const { id, path, request, status, stored: object, body } of items()) {

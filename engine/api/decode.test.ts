@@ -15,11 +15,11 @@ const STORED = {
   status: {},
 }
 
-test('what needs no change is the very same', () => {
+test('an already canonical object keeps its reference', () => {
   expect(decode(STORED, 'core.v1.Pod', 'Strict').object).toBe(STORED)
 })
 
-test('only what lies above a change is new', () => {
+test('only the ancestors of a change are copied', () => {
   const sidecar = { name: 's', image: 'i', resources: {} }
   const changed = { ...STORED.spec.containers[0], resources: { limits: { cpu: '0.1' } } }
   const { object } = decode({ ...STORED, spec: { containers: [changed, sidecar] } }, 'core.v1.Pod', 'Strict')
@@ -29,7 +29,7 @@ test('only what lies above a change is new', () => {
   expect(object.metadata).toBe(STORED.metadata)
 })
 
-test('unknown fields go and are told with their place', () => {
+test('unknown fields are dropped and reported with their path', () => {
   const { object, strictErrors, error } = decode(
     { ...pod({ containers: [{ name: 'c', resources: {}, img: 1 }], nope: 2 }), status: {} },
     'core.v1.Pod',
@@ -40,7 +40,7 @@ test('unknown fields go and are told with their place', () => {
   expect(object.spec).toEqual({ containers: [{ name: 'c', resources: {} }] })
 })
 
-test('fields that come twice are told where they come, among the unknown ones', () => {
+test('duplicate and unknown fields are reported in source order', () => {
   const text =
     '{"metadata":{"nope":1,"labels":{"a":"b","a":"c"},"name":"x"},"nope":1,"spec":{"paused":true,"paused":true}}'
   const parsed = parseJson(text)
@@ -73,12 +73,12 @@ test.each([
   expect(errorOf(pod(spec))).toBe(`json: cannot unmarshal ${wanted}`)
 })
 
-test('the first misfit is told, but a value that reads itself goes before it', () => {
+test('the first type error is reported, unless a custom unmarshaler fails', () => {
   expect(errorOf(pod({ hostname: 1, subdomain: 2 }))).toContain('spec.hostname')
   expect(errorOf(pod({ hostname: 1, overhead: { cpu: 'x' } }))).toContain('quantities must match')
 })
 
-test('empty values go, pointers to them stay, and what is always written comes', () => {
+test('omitempty drops zero values but keeps pointers, and other fields are added', () => {
   const { object } = decode(
     pod({ hostname: '', tolerations: [], securityContext: {}, containers: [{ workingDir: null }], priority: 0 }),
     'core.v1.Pod',
@@ -100,7 +100,7 @@ test('null in a map or a list is the empty value', () => {
   expect(decode({ data: null }, 'core.v1.ConfigMap', 'Warn').object).toEqual({ metadata: {} })
 })
 
-test('bytes take their canonical form, or the place of the mistake is told', () => {
+test('bytes take their canonical form, or the error gives an offset', () => {
   const decoded = (data: object) => decode({ data }, 'core.v1.Secret', 'Warn')
   expect(decoded({ a: 'YR==', b: 'YQ\n==' }).object.data).toEqual({ a: 'YQ==', b: 'YQ==' })
   expect(decoded({ a: 'not base64!' }).error).toBe('illegal base64 data at input byte 3')
@@ -122,7 +122,7 @@ test('times are written in UTC, to the second or the microsecond', () => {
   expect(renewed('2024-01-02T03:04:05Z').error).toContain('cannot parse "Z" as ".000000"')
 })
 
-test('the schema of a custom resource may be one thing or another, and is not read strictly', () => {
+test('JSONSchemaProps unions are decoded, without strict checks', () => {
   const schema = (openAPIV3Schema: object) =>
     decode(
       { spec: { versions: [{ schema: { openAPIV3Schema } }] } },

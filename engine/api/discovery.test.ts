@@ -9,7 +9,7 @@ import '../parts/index.ts'
 type Tree = { readonly [name: string]: Tree }
 const tree = (value: unknown): Tree => value as Tree
 
-test('both forms of discovery tell the same resources', () => {
+test('legacy and aggregated discovery list the same resources', () => {
   const items = ['/api', '/apis'].flatMap((root) => aggregatedDiscovery(root as '/api').items as Tree[])
   const aggregated = items.flatMap(({ metadata, versions }) =>
     (versions as unknown as { version: string; resources: { resource: string }[] }[]).flatMap(
@@ -41,7 +41,7 @@ test('the hash of a stored version is upstream’s', () => {
   expect(storageVersionHash(servedKind('horizontalpodautoscalers.autoscaling', 'v1')!)).toBe('qwQve8ut294=')
 })
 
-test('every reference in an OpenAPI document leads somewhere', () => {
+test('every reference in an OpenAPI document resolves', () => {
   let seen = 0
   for (const { group, version } of allServed()) {
     const text = JSON.stringify(openapiDocument(group, version))
@@ -54,7 +54,7 @@ test('every reference in an OpenAPI document leads somewhere', () => {
   expect(seen).toBeGreaterThan(10_000)
 })
 
-test('the older document says everything in one piece, without what only the newer form knows', () => {
+test('the OpenAPI v2 document is self-contained and has no v3-only keywords', () => {
   const document = tree(openapiSecond())
   const text = JSON.stringify(document)
   const references = [...text.matchAll(/"#\/definitions\/([^"]+)"/g)]
@@ -73,7 +73,7 @@ test('the older document says everything in one piece, without what only the new
   })
 })
 
-test('kubectl finds in it that fields are validated, and what they are for', () => {
+test('the OpenAPI v3 document has the fieldValidation parameter and field descriptions', () => {
   lendDescriptions(() => ({ 'apps.v1.DeploymentSpec': { replicas: 'How many.' } }))
   const document = tree(openapiDocument('apps', 'v1'))
   const patch = document.paths!['/apis/apps/v1/namespaces/{namespace}/deployments/{name}']!.patch!

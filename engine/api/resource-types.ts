@@ -65,4 +65,6 @@ interface StoredTypes {
 }
 
 /** `StoredObject<'pods'>` is `Pod`. For a name that is only known at run time, it is `KubeObject`. */
-export type StoredObject<Resource extends ResourceName> = Resource extends keyof StoredTypes ? StoredTypes[Resource] : KubeObject
+export type StoredObject<Resource extends ResourceName> = Resource extends keyof StoredTypes
+  ? StoredTypes[Resource]
+  : KubeObject

@@ -35,7 +35,7 @@ test('a path leads through lists, maps and structs', () => {
   expect(fieldAt('core.v1.Pod', ['spec', 'nope'])).toBeUndefined()
 })
 
-test('a field knows how it merges and how it is written', () => {
+test('a field records its merge strategy and serialisation', () => {
   const { ports, name, volumeMounts } = typeOf('core.v1.Container').fields
   expect(ports).toMatchObject({ listType: 'map', listKeys: ['containerPort', 'protocol'], patchKey: 'containerPort' })
   expect(name).toEqual({ is: { scalar: 'string' }, required: true, presence: 'always', number: 1 })

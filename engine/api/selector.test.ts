@@ -19,7 +19,7 @@ test('in and notin are names like any other where a key or a value stands', () =
   expect(matchesLabels(parsed('in=notin'), { in: 'notin' })).toBe(true)
 })
 
-test('what is wrong with a selector is said in the words of the API', () => {
+test('selector errors use the upstream messages', () => {
   expect(parseSelector('a=b=c')).toEqual({ mistake: "found '=', expected: ',' or 'end of string'" })
   expect(parseSelector('a in b')).toEqual({ mistake: "unable to parse requirement: found 'b' expected: '('" })
   expect(parseSelector(',a')).toEqual({ mistake: "found ',', expected: !, identifier, or 'end of string'" })

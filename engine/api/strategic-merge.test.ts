@@ -35,7 +35,7 @@ test('an item without its key is refused', () => {
   })
 })
 
-test('where there was nothing, a map that changes one says nothing, and other directives are fields like any', () => {
+test('in new values, maps with $patch are dropped and other directives are kept as fields', () => {
   const patch = { affinity: { $patch: 'replace', nodeAffinity: {} }, securityContext: { runAsUser: 1, fsGroup: null } }
   expect(strategicMerge({}, patch, TYPE)).toEqual({ securityContext: { runAsUser: 1 } })
   const added = { name: 'b', $retainKeys: ['name'] }

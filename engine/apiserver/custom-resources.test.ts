@@ -71,7 +71,7 @@ const thing = (name: string, spec: object, version = 'v1') => ({
 
 const specOf = ({ body }: Response): unknown => (body as KubeObject & { readonly spec: unknown }).spec
 
-test('a version shows what it knows, and what it writes is kept in the version that is stored', () => {
+test('each version prunes to its schema, and writes use the storage version', () => {
   const { ask } = client()
   ask({ verb: 'create', body: thing('x', { a: '1', items: [{ k: 'one' }] }) })
   expect(specOf(ask({ verb: 'get', name: 'x', version: 'v1beta1' }))).toEqual({ a: '1' })
@@ -80,7 +80,7 @@ test('a version shows what it knows, and what it writes is kept in the version t
   expect(ask({ verb: 'get', name: 'x' }).body).toMatchObject({ apiVersion: 'example.com/v1', spec: { a: '2' } })
 })
 
-test('those who apply share a list by the keys that its schema names', () => {
+test('field managers share a list by its x-kubernetes-list-map-keys', () => {
   const { ask } = client()
   const apply = (manager: string, spec: object, force = false) =>
     ask({
@@ -109,7 +109,7 @@ test('those who apply share a list by the keys that its schema names', () => {
   })
 })
 
-test('a watch ends when what it watches is defined anew', () => {
+test('a watch ends when its CRD changes', () => {
   const { ask, store } = client()
   const { watch } = ask({ verb: 'watch' })
   ask({ verb: 'create', body: thing('x', {}) })

@@ -36,7 +36,7 @@ const configMap = (name: string, more: object = {}) => ({ metadata: { name, ...m
 
 const objectOf = (response: Response): KubeObject => response.body as KubeObject
 
-test('who writes on an old version is refused and nothing is lost', () => {
+test('an update with a stale resourceVersion conflicts', () => {
   const { ask } = client()
   const first = objectOf(ask({ verb: 'create', body: configMap('a') }))
   expect(ask({ verb: 'update', name: 'a', body: { ...first, data: { by: 'one' } } }).code).toBe(200)
@@ -52,7 +52,7 @@ test('a write that changes nothing leaves the version as it was', () => {
   expect(patched).toBe(created)
 })
 
-test('a finalizer holds what is deleted, and the last one to go lets it go', () => {
+test('a deleted object stays until its last finalizer is removed', () => {
   const { ask } = client()
   ask({ verb: 'create', body: configMap('a', { finalizers: ['example.com/hold'] }) })
   expect(objectOf(ask({ verb: 'delete', name: 'a' })).metadata.deletionTimestamp).toBeDefined()
@@ -72,14 +72,14 @@ test('controllers read and remove Events like other objects', () => {
   expect(events()).toHaveLength(0)
 })
 
-test('a dry run answers as if and writes nothing', () => {
+test('a dry run succeeds without writing', () => {
   const { ask, server } = client()
   const before = server().store
   expect(ask({ verb: 'create', body: configMap('a'), options: { dryRun: true } }).code).toBe(201)
   expect(server().store).toBe(before)
 })
 
-test('the pages of a list are those of the moment at which it began', () => {
+test('all pages of a list come from one snapshot', () => {
   const { ask } = client()
   for (const name of ['a', 'b', 'c']) ask({ verb: 'create', body: configMap(name) })
   const first = ask({ verb: 'list', options: { limit: 2 } }).body as ObjectList
@@ -100,7 +100,7 @@ test('an object that ceases to match is deleted for that watch', () => {
   expect(again.map(({ type }) => type)).toEqual(['ADDED', 'DELETED'])
 })
 
-test('appliers share an object, and disagree by name', () => {
+test('field managers share an object, and conflicts name the manager', () => {
   const { ask } = client()
   const apply = (manager: string, data: object, force = false) =>
     ask({
@@ -120,7 +120,7 @@ test('appliers share an object, and disagree by name', () => {
   expect(objectOf(apply('two', {}))).not.toHaveProperty('data')
 })
 
-test('nothing new begins in a namespace that is ending', () => {
+test('a terminating namespace rejects new objects', () => {
   const { ask } = client()
   ask({ verb: 'delete', resource: 'namespaces', name: 'ns' })
   expect(ask({ verb: 'create', body: configMap('late') }).code).toBe(403)
@@ -132,7 +132,7 @@ test('a server with everything in it is plain data', () => {
   expect(JSON.parse(JSON.stringify(server()))).toEqual(server())
 })
 
-test('no patch makes another kind of an object', () => {
+test('a patch cannot change the kind', () => {
   const { ask } = client()
   ask({ verb: 'create', body: configMap('a') })
   const body = { kind: 'Secret', data: { colour: 'blue' } }
@@ -143,7 +143,7 @@ test('no patch makes another kind of an object', () => {
   expect(objectOf(ask({ verb: 'get', name: 'a' })).kind).toBe('ConfigMap')
 })
 
-test('a Pod is bound by either door, once', () => {
+test('a Pod can be bound once, through bindings or pods/binding', () => {
   const { ask } = client()
   ask({ verb: 'create', resource: 'serviceaccounts', body: { metadata: { name: 'default' } } })
   const pod = { metadata: { name: 'a' }, spec: { containers: [{ name: 'a', image: 'nginx' }] } }
@@ -157,7 +157,7 @@ test('a Pod is bound by either door, once', () => {
   expect(ask({ ...old, resource: 'pods', subresource: 'binding', name: 'a' }).code).toBe(409)
 })
 
-test('a Pod is told in which zone and region its node stands, whoever put it there', () => {
+test('a Pod gets the topology labels of its node, on binding or on creation', () => {
   const { ask } = client()
   ask({ verb: 'create', resource: 'serviceaccounts', body: { metadata: { name: 'default' } } })
   const place = { 'topology.kubernetes.io/zone': 'a', 'topology.kubernetes.io/region': 'north' }
@@ -172,7 +172,7 @@ test('a Pod is told in which zone and region its node stands, whoever put it the
   expect(objectOf(ask({ verb: 'get', resource: 'pods', name: 'b' })).metadata.labels).toEqual(place)
 })
 
-test('a Service keeps its port on the machines when another comes before it', () => {
+test('a Service keeps its nodePort when a port is inserted before it', () => {
   const { ask } = client()
   const body = (ports: readonly number[]) => ({
     apiVersion: 'v1',
@@ -197,7 +197,7 @@ test('a Service keeps its port on the machines when another comes before it', ()
   expect(both[0]).not.toBe(kept)
 })
 
-test('who makes an object by applying nothing is named with the time', () => {
+test('an empty apply that creates an object records its manager and time', () => {
   const { ask } = client()
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: {} }
   const options = { fieldManager: 'a' }

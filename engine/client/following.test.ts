@@ -38,7 +38,7 @@ const newSum = () =>
     },
   })
 
-test('what is followed is what would be worked out anew, also of an older store', () => {
+test('an incremental aggregate equals a full recomputation, even for an older store', () => {
   fc.assert(
     fc.property(fc.array(changes, { minLength: 1, maxLength: 5 }), fc.array(fc.nat(4)), (rounds, looks) => {
       const sumOf = newSum()

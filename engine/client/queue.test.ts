@@ -18,7 +18,7 @@ test('a key that is added while a worker has it waits until that worker is done'
   expect(takeKey(finishKey(dirty, 'a'))![1]).toBe('a')
 })
 
-test('retries wait twice as long each time, until the key is forgiven', () => {
+test('retries wait twice as long each time, until the key is forgotten', () => {
   const [once, first] = failKey(EMPTY_QUEUE, 'a')
   const [twice, second] = failKey(once, 'a')
   expect([first, second, failKey(twice, 'a')[1]]).toEqual([5, 10, 20])

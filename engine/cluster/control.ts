@@ -48,7 +48,7 @@ const BY_NAME: ReadonlyMap<string, Controller> = new Map(controllers.map((contro
 
 const definitionOf = (name: string): Controller => {
   const controller = BY_NAME.get(name)
-  if (!controller) throw new Error(`no controller is called ${name}`)
+  if (!controller) throw new Error(`unknown controller: ${name}`)
   return controller
 }
 

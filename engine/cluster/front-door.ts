@@ -49,7 +49,7 @@ const listed = (headers: Headers): readonly (readonly [name: string, value: stri
 
 /** A server that speaks TLS was asked without it. */
 export const NOT_SECURE = { code: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
-const NO_WATCH = { code: 501, body: 'kubefold does not model watches from inside a container: ask again instead\n' }
+const NO_WATCH = { code: 501, body: 'kubefold does not model watches from inside a container: poll instead\n' }
 
 /**
  * What the server would answer to a GET, or the provider of the machines: for those controllers that go by what nobody stores. Undefined where

@@ -89,16 +89,16 @@ export function outsideCommands(desk: Desk): Readonly<Record<string, Command>> {
     fetch: (name: string, port: number, request: HttpRequest) => fetchFrom(desk, name, port, request),
   }
   return {
-    curl: { ...curl(host), about: 'Ask a server: curl http://NODE-ADDRESS:NODE-PORT' },
+    curl: { ...curl(host), about: 'Send an HTTP request: curl http://NODE-ADDRESS:NODE-PORT' },
     wget: {
       ...tellingOfOptions('wget', wget(host)),
-      about: 'Ask a server and keep its answer: wget -qO- http://NODE-ADDRESS:NODE-PORT',
+      about: 'Download a URL: wget -qO- http://NODE-ADDRESS:NODE-PORT',
     },
-    nslookup: atOnce(({ argv }) => bindNslookup(names, argv), 'Look up a name, as this computer knows it.'),
+    nslookup: atOnce(({ argv }) => bindNslookup(names, argv), 'Resolve a name from outside the cluster.'),
     ping: {
       ...(pingOutside((name) => knock(desk.world, name)) as Command),
-      about: 'Is a node there: ping NODE-ADDRESS',
+      about: 'Check that a node is reachable: ping NODE-ADDRESS',
     },
-    nc: { ...netcat(host), about: 'Try a port: nc -zv NODE-ADDRESS PORT' },
+    nc: { ...netcat(host), about: 'Check that a port is open: nc -zv NODE-ADDRESS PORT' },
   }
 }

@@ -97,7 +97,7 @@ export const storeOf = (world: World): Store => world.server.store
 
 export const cohortOf = (world: World, name: string): Cohort => {
   const cohort = getNamed(world.cohorts, name)
-  if (!cohort) throw new Error(`there is no client called ${name}`)
+  if (!cohort) throw new Error(`unknown client: ${name}`)
   return cohort
 }
 
@@ -108,7 +108,7 @@ export const withCohort = (world: World, name: string, cohort: Cohort): World =>
 
 export const controllerOfWorld = (world: World, name: string): Informed => {
   const controller = getNamed(world.controllers, name)
-  if (!controller) throw new Error(`there is no controller called ${name}`)
+  if (!controller) throw new Error(`unknown controller: ${name}`)
   return controller
 }
 

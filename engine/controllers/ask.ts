@@ -38,8 +38,12 @@ export function updateStatus(resource: ResourceName, body: KubeObject, terms?: A
   return asking(ask, terms)
 }
 
-export const create = (resource: ResourceName, namespace: string | undefined, body: Draft | KubeObject, terms?: AskTerms) =>
-  asking({ verb: 'create', resource, ...(namespace !== undefined && { namespace }), body }, terms)
+export const create = (
+  resource: ResourceName,
+  namespace: string | undefined,
+  body: Draft | KubeObject,
+  terms?: AskTerms,
+) => asking({ verb: 'create', resource, ...(namespace !== undefined && { namespace }), body }, terms)
 
 /** In which batch the next one goes: one first, then two, four and so on, so that what cannot work is not tried for all. */
 export const doublingBatch = (index: number): number => Math.floor(Math.log2(index + 1))

@@ -73,7 +73,7 @@ const stateful = write(owned, 'statefulsets.apps', 'demo/owner', selecting('Stat
 const node = { apiVersion: 'v1', kind: 'Node', metadata: { ...metadata, name: 'node' } }
 const view = viewOf(write(stateful, 'nodes', 'node', node), { now: 0, draw: () => 0 })
 
-test('who does not go by what a change touched would have found no key in it', () => {
+test('an event that fails the predicate of a controller maps to no keys', () => {
   let notAsked = 0
   fc.assert(
     fc.property(

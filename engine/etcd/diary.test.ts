@@ -27,7 +27,7 @@ function begin() {
 
 const namesOf = (items: readonly KubeObject[]): readonly string[] => items.map(({ metadata }) => metadata.name)
 
-test('pages hold what one list holds, in the order of their names', () => {
+test('paginated results equal the full list, in name order', () => {
   const { list } = begin()
   const whole = list().items
   const paged: KubeObject[] = []
@@ -41,7 +41,7 @@ test('pages hold what one list holds, in the order of their names', () => {
   expect(namesOf(whole)).toEqual(namesOf(whole).toSorted())
 })
 
-test('one is edited and stays in its place, one is deleted, and a watch and an old version tell of both', () => {
+test('edits and deletions show in watches but not in a list at an older resourceVersion', () => {
   const { ask, list, at, store } = begin()
   const before = list()
   const [first, second, third] = before.items as [KubeObject, KubeObject, KubeObject]
@@ -60,7 +60,7 @@ test('one is edited and stays in its place, one is deleted, and a watch and an o
   expect(list({ resourceVersion, resourceVersionMatch: 'Exact' }).items).toEqual(before.items)
 })
 
-test('people write Events of their own', () => {
+test('users can create Events', () => {
   const { ask, list } = begin()
   const body = { metadata: { name: 'news' }, involvedObject: { namespace: 'default' }, message: 'hello' }
   expect(ask({ verb: 'create', body }).code).toBe(201)

@@ -1,18 +1,18 @@
 /** Flags of helm: those that every command takes, and groups that several share. */
 import type { Flags } from '../kubectl/flags.ts'
 
-export const UNSIGNED = 'nobody signs charts here'
-const NO_POST = 'no other program looks at what is rendered'
+export const UNSIGNED = 'chart signatures are not simulated'
+const NO_POST = 'the simulation cannot run post-renderer plugins'
 
 export const GLOBAL_FLAGS: Flags = {
   'burst-limit': { kind: 'int', default: '100', help: 'how many requests may be sent at once' },
   color: { kind: 'string', default: 'auto', help: 'when to print in colours: never, auto or always' },
-  debug: { kind: 'bool', help: 'say more' },
+  debug: { kind: 'bool', help: 'print debug output' },
   'kube-apiserver': { kind: 'string', help: 'address and port of the API server' },
-  'kube-as-group': { kind: 'stringArray', help: 'act as a member of this group; may be given several times' },
-  'kube-as-user': { kind: 'string', help: 'act as this user' },
+  'kube-as-group': { kind: 'stringArray', help: 'a group to impersonate; may be given several times' },
+  'kube-as-user': { kind: 'string', help: 'the user to impersonate' },
   'kube-context': { kind: 'string', help: 'the context of the kubeconfig to use' },
-  'kube-token': { kind: 'string', help: 'the bearer token to show to the server' },
+  'kube-token': { kind: 'string', help: 'the bearer token for authentication' },
   kubeconfig: { kind: 'string', help: 'the kubeconfig file to use' },
   namespace: { kind: 'string', short: 'n', help: 'the namespace to work in' },
 }
@@ -32,27 +32,27 @@ export const VALUE_FLAGS: Flags = {
   values: {
     kind: 'stringSlice',
     short: 'f',
-    help: 'a YAML file with values; may be given several times, the last counts',
+    help: 'a YAML file with values; may be repeated, and later files take precedence',
   },
   set: { kind: 'stringArray', help: 'set values: key1=val1,key2=val2' },
-  'set-file': { kind: 'stringArray', help: 'set values to what files hold: key1=path1,key2=path2' },
+  'set-file': { kind: 'stringArray', help: 'set values from files: key1=path1,key2=path2' },
   'set-json': { kind: 'stringArray', help: 'set values to JSON: key1=jsonval1,key2=jsonval2' },
-  'set-literal': { kind: 'stringArray', help: 'set a value to a text, just as it stands' },
-  'set-string': { kind: 'stringArray', help: 'set values to texts: key1=val1,key2=val2' },
+  'set-literal': { kind: 'stringArray', help: 'set a literal string value' },
+  'set-string': { kind: 'stringArray', help: 'set string values: key1=val1,key2=val2' },
 }
 
 export const CHART_FLAGS: Flags = {
-  devel: { kind: 'bool', help: 'take versions that are not released, too' },
+  devel: { kind: 'bool', help: 'include prerelease versions' },
   repo: { kind: 'string', help: 'the address of the repository that has the chart' },
   verify: { kind: 'bool', help: 'verify the package before using it', notModelled: UNSIGNED },
   version: {
     kind: 'string',
-    help: 'which version of the chart: one, or a range such as ^2.0.0; the latest without it',
+    help: 'the chart version, or a constraint such as ^2.0.0; defaults to the latest',
   },
 }
 
 export const OUTPUT_FLAG: Flags = {
-  output: { kind: 'string', short: 'o', default: 'table', help: 'how to print it: table, json or yaml' },
+  output: { kind: 'string', short: 'o', default: 'table', help: 'the output format: table, json or yaml' },
 }
 
 export const DRY_RUN_FLAG: Flags = {
@@ -60,12 +60,12 @@ export const DRY_RUN_FLAG: Flags = {
     kind: 'string',
     default: 'none',
     alone: 'unset',
-    help: 'only say what would happen: client does not ask the cluster, server does',
+    help: 'simulate the operation: client does not contact the cluster, server does',
   },
 }
 
 export const WAIT_FLAGS: Flags = {
-  timeout: { kind: 'duration', default: '5m0s', help: 'how long to wait for anything' },
+  timeout: { kind: 'duration', default: '5m0s', help: 'the timeout of each wait and hook' },
   wait: {
     kind: 'string',
     default: 'hookOnly',
@@ -78,34 +78,34 @@ export const WAIT_FLAGS: Flags = {
 export const CHANGE_FLAGS: Flags = {
   ...WAIT_FLAGS,
   ...DRY_RUN_FLAG,
-  'force-conflicts': { kind: 'bool', help: 'take over fields that somebody else manages' },
+  'force-conflicts': { kind: 'bool', help: 'take ownership of fields that another field manager owns' },
   'force-replace': {
     kind: 'bool',
     help: 'replace objects instead of changing them',
     notModelled: 'objects are applied',
   },
   'no-hooks': { kind: 'bool', help: 'run no hooks' },
-  'server-side': { kind: 'string', default: 'auto', alone: 'true', help: 'let the server apply the objects' },
-  'wait-for-jobs': { kind: 'bool', help: 'with --wait: until all Jobs have come to their end, too' },
+  'server-side': { kind: 'string', default: 'auto', alone: 'true', help: 'use server-side apply' },
+  'wait-for-jobs': { kind: 'bool', help: 'with --wait, also wait until all Jobs have completed' },
 }
 
 /** Of those that render a chart for a release. */
 export const RENDER_FLAGS: Flags = {
-  'create-namespace': { kind: 'bool', help: "make the release's namespace if it is not there" },
-  'dependency-update': { kind: 'bool', help: 'fetch missing parts of the chart first' },
-  description: { kind: 'string', help: 'what to say about this revision' },
+  'create-namespace': { kind: 'bool', help: 'create the release namespace if it does not exist' },
+  'dependency-update': { kind: 'bool', help: 'download missing dependencies first' },
+  description: { kind: 'string', help: 'a description of this revision' },
   'hide-notes': { kind: 'bool', help: 'do not print the notes' },
   labels: {
     kind: 'pairs',
     short: 'l',
-    help: 'labels for the record of the release',
-    notModelled: 'records have no labels of yours',
+    help: 'labels for the release Secret',
+    notModelled: 'release Secrets have no custom labels',
   },
   'post-renderer': { kind: 'string', help: 'a plugin that changes what is rendered', notModelled: NO_POST },
-  'render-subchart-notes': { kind: 'bool', help: "print the notes of the chart's parts, too" },
-  'rollback-on-failure': { kind: 'bool', help: 'undo it if it fails; waits, too' },
+  'render-subchart-notes': { kind: 'bool', help: 'also print the notes of subcharts' },
+  'rollback-on-failure': { kind: 'bool', help: 'roll back on failure; implies --wait' },
   atomic: { kind: 'bool', help: 'deprecated', deprecated: 'use --rollback-on-failure instead' },
-  'skip-crds': { kind: 'bool', help: 'leave out what lies in crds/' },
-  'skip-schema-validation': { kind: 'bool', help: 'do not compare values with values.schema.json' },
-  'take-ownership': { kind: 'bool', help: 'take objects that belong to nobody or to others' },
+  'skip-crds': { kind: 'bool', help: 'do not install the CRDs in crds/' },
+  'skip-schema-validation': { kind: 'bool', help: 'do not validate values against values.schema.json' },
+  'take-ownership': { kind: 'bool', help: 'adopt existing objects that this release does not own' },
 }

@@ -12,7 +12,7 @@ const { files, printed } = JSON.parse(readFileSync(join(import.meta.dirname, 'te
 /** Blanks at the end of a line are not kept by a terminal's screen. */
 const lines = (text: string): readonly string[] => text.split('\n').map((line) => line.trimEnd())
 
-test('whole charts come out as they do with the real program', () => {
+test('renders complete charts like Helm', () => {
   const { run } = cluster({ nodes: 1, files })
   const cases = Object.entries(printed)
   expect(cases.length).toBeGreaterThan(10)

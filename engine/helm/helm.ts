@@ -56,7 +56,7 @@ const COMMANDS: readonly HelmCommand[] = [
     usage: '',
     short: 'print the helm version information',
     takes: [0, 0],
-    flags: { short: { kind: 'bool', help: 'the number only' } },
+    flags: { short: { kind: 'bool', help: 'print only the version number' } },
     run: version,
   },
 ]

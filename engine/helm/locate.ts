@@ -140,7 +140,7 @@ export function locate(work: Work, reference: string): Chart {
   const packed = packedAt(work, reference)
   if (packed) return packed
   if (/^[./]/.test(reference)) return fail(`path ${goQuote(reference)} not found`)
-  if (reference.startsWith('oci://')) return fail(`${reference}: registries of charts are not modelled`)
+  if (reference.startsWith('oci://')) return fail(`${reference}: OCI registries are not modelled`)
   const [repository = '', ...rest] = reference.split('/')
   if (rest.length === 0)
     return fail(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`)

@@ -66,7 +66,8 @@ const GRAMMAR = {
   },
 }
 
-const MODELLED = 'tar: kubefold models -c, -x and -t, with -f, -C, -v, -z, -O, --exclude and --strip-components\n'
+const MODELLED =
+  'tar: kubefold supports only -c, -x and -t, with -f, -C, -v, -z, -O, --exclude and --strip-components\n'
 
 /** `tar xfz FILE`: a first word without a hyphen is letters, whose values follow in their order. */
 function withHyphens([name = '', first = '', ...rest]: readonly string[]): readonly string[] {

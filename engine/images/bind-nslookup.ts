@@ -96,7 +96,8 @@ const silence = (server: string): Finished => ({
 
 export function bindNslookup(host: Asker, argv: readonly string[]): Finished {
   const wanted = wantedOf(argv)
-  if (wanted.name === '') return { err: 'nslookup: kubefold needs the name in the same line\n', code: 1 }
+  if (wanted.name === '')
+    return { err: 'nslookup: kubefold does not support interactive mode; pass the name as an argument\n', code: 1 }
   const config = resolverConfig(host)
   const server = wanted.server ?? config.nameservers[0] ?? '127.0.0.1'
   const ask: Ask = (query) => host.ask?.(server, { ...query, name: absolute(query.name) })

@@ -90,7 +90,7 @@ const NOT_FOUND = 2
 /** The file of hosts comes before the name server. */
 export function getent(host: Asker, { argv }: CommandHost): Finished {
   const [, database, name = ''] = argv
-  if (database !== 'hosts') return { err: `getent: kubefold knows only the database "hosts"\n`, code: 1 }
+  if (database !== 'hosts') return { err: `getent: kubefold supports only the database "hosts"\n`, code: 1 }
   const lines = fileText(host, '/etc/hosts')
     .split('\n')
     .filter((text) => !text.startsWith('#'))

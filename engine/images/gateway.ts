@@ -76,7 +76,7 @@ function copy(view: View, route: HttpRoute, filters: readonly Filter[], request:
 
 function passOn(view: View, { route, rule, match }: Choice, request: HttpRequest, host: ProgramHost): HttpResponse {
   const backend = drawn(rule.backendRefs ?? [], host.draw('backend', request.remote, pathOf(request)))
-  if (!backend) return problem(500, `the route ${route.metadata.name} leads to no backend`)
+  if (!backend) return problem(500, `route ${route.metadata.name} has no backend`)
   const filters = backend.filters ?? []
   const sent = filtered(request, match, filters)
   copy(view, route, [...(rule.filters ?? []), ...filters], sent, host)
@@ -86,7 +86,7 @@ function passOn(view: View, { route, rule, match }: Choice, request: HttpRequest
 function answerBy(view: View, gateway: Gateway, listener: Listener, request: HttpRequest, host: ProgramHost) {
   const name = withoutPort(headerOf(request, 'host')).toLowerCase()
   const choice = choiceAt(view, gateway, listener, name, request)
-  if (!choice) return problem(404, `no route leads ${name}${pathOf(request)} anywhere`)
+  if (!choice) return problem(404, `no route matches ${name}${pathOf(request)}`)
   const filters = choice.rule.filters ?? []
   const allowed = permission(request, filters)
   if (allowed) return allowed
@@ -113,7 +113,7 @@ function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResp
   const listener = gateway && listenerFor(view, gateway, port, name)
   const response = listener
     ? answerBy(view, gateway, listener, request, host)
-    : problem(404, `no listener at port ${port} is there for ${name}`)
+    : problem(404, `no listener on port ${port} matches host ${name}`)
   const certificate = gateway && request.isSecure ? certificateAt(view, gateway, port, request) : undefined
   return certificate === undefined ? response : { ...response, certificate }
 }

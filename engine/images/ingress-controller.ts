@@ -21,7 +21,7 @@ import type { ProgramHost } from './program.ts'
 function passOn(view: View, ingresses: readonly Ingress[], request: HttpRequest, host: ProgramHost): HttpResponse {
   const [name, path] = [withoutPort(headerOf(request, 'host')), pathOf(request)]
   const route = routeFor(ingresses, name, path)
-  if (!route?.backend.service) return problem(404, `no rule of an Ingress leads ${name}${path} anywhere`)
+  if (!route?.backend.service) return problem(404, `no Ingress rule matches ${name}${path}`)
   const servers = serversOf(view, route.ingress.metadata.namespace!, route.backend.service)
   return typeof servers === 'string' ? problem(503, servers) : passTo(servers, request, host)
 }

@@ -38,7 +38,7 @@ const OPTION: Readonly<Record<string, RegExp>> = { dd: /=|^-/, dig: /^[-+]./ }
 const isOption = (name: string, word: string): boolean => (OPTION[name] ?? /^-./).test(word)
 
 export const passedOverText = (program: string, options: readonly string[]): string =>
-  `${program}: kubefold does not model ${options.join(' ')}, and goes on without\n`
+  `${program}: kubefold does not model ${options.join(' ')}; ignored\n`
 
 /** The same command, which first tells of options that it passes over. */
 export function tellingOfOptions(name: string, command: Command): Command {

@@ -38,7 +38,7 @@ export const perl: Program<null> = {
     const digits = digitsOf(host.argv)
     if (input.type === 'signal') return [null, { exit: 143 }]
     if (digits < 1 || digits > MOST_DIGITS)
-      return [null, { stderr: `perl: kubefold only knows \`print bpi(N)\`, with N up to ${MOST_DIGITS}\n`, exit: 1 }]
+      return [null, { stderr: `perl: kubefold supports only \`print bpi(N)\`, with N up to ${MOST_DIGITS}\n`, exit: 1 }]
     if (input.type === 'start') return [null, { wakeAt: host.now() + seconds(digits / 500) }]
     return [null, input.type === 'woke' ? { stdout: `${piText(digits)}\n`, exit: 0 } : {}]
   },

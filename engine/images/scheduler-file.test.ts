@@ -36,7 +36,7 @@ const WRONG: readonly (readonly [string, string])[] = [
   ],
 ]
 
-test('a scheduler refuses a file as upstream does', () => {
+test('invalid scheduler configurations fail with the upstream errors', () => {
   expect(WRONG.map(([text]) => readSchedulerFile(text))).toEqual(WRONG.map(([, problem]) => ({ problem })))
   expect(readSchedulerFile(HEAD + CLIENT)).toHaveProperty('found')
 })

@@ -8,14 +8,14 @@ export const SELECTOR_FLAG: Flags = {
   selector: {
     kind: 'string',
     short: 'l',
-    help: "Only objects with these labels: '=', '==', '!=', 'in', 'notin', names alone.",
+    help: "A label selector. Supports '=', '==', '!=', 'in', 'notin' and bare keys.",
   },
 }
 
 export const FIELD_SELECTOR_FLAG: Flags = {
   'field-selector': {
     kind: 'string',
-    help: "Only objects with these fields: '=', '==' and '!=' of the few that the server indexes.",
+    help: "A field selector. Supports '=', '==' and '!=' on the fields that the server allows for the type.",
   },
 }
 
@@ -25,7 +25,7 @@ export const ALL_NAMESPACES_FLAG: Flags = {
   'all-namespaces': { kind: 'bool', short: 'A', help: 'In all namespaces.' },
 }
 
-export const LOCAL_FLAG: Flags = { local: { kind: 'bool', help: 'Work on the file alone and ask no server.' } }
+export const LOCAL_FLAG: Flags = { local: { kind: 'bool', help: 'Operate on the file without contacting the server.' } }
 
 /** The annotation that --record writes anew each time. */
 export const CHANGE_CAUSE = 'kubernetes.io/change-cause'
@@ -33,17 +33,17 @@ export const CHANGE_CAUSE = 'kubernetes.io/change-cause'
 export const RECORD_FLAG: Flags = {
   record: {
     kind: 'bool',
-    help: 'Note this command in an annotation.',
+    help: 'Record this command in an annotation.',
     deprecated: '--record will be removed in the future',
   },
 }
 
 export const CHUNK_FLAG: Flags = {
-  'chunk-size': { kind: 'int64', default: '500', help: 'How many objects to ask for at a time; 0 for all at once.' },
+  'chunk-size': { kind: 'int64', default: '500', help: 'The page size of list requests; 0 disables pagination.' },
 }
 
 export const SUBRESOURCE_FLAG: Flags = {
-  subresource: { kind: 'string', help: 'A part of the object that has a door of its own: status, scale, resize.' },
+  subresource: { kind: 'string', help: 'The subresource to operate on: status, scale or resize.' },
 }
 
 /** What a command that changes objects takes. */

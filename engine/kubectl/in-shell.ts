@@ -175,7 +175,7 @@ export const speaking = (program: Program, about: string, send: Send, person?: L
 })
 
 export const kubectlCommand = (send: Send): Command<State> =>
-  speaking({ start: kubectl, follow: kubectlFollow }, 'Speak to the cluster.', send)
+  speaking({ start: kubectl, follow: kubectlFollow }, 'Manage the Kubernetes cluster.', send)
 
 function proceed(
   program: Program,

@@ -77,30 +77,30 @@ const notFound = {
 
 const nothing: Answer = () => undefined
 
-test('an unknown command is refused with those that are near', () => {
+test('rejects an unknown command and suggests similar ones', () => {
   const { err, code } = kubectl(['gett', 'pods'], clientWith(nothing).client)
   expect(err).toBe('error: unknown command "gett" for "kubectl"\n\nDid you mean this?\n\tset\n\tget\n')
   expect(code).toBe(1)
 })
 
-test('an unknown command is named before its flags are looked at', () => {
+test('reports an unknown command before parsing its flags', () => {
   const { err } = kubectl(['convert', '-f', 'pod.yaml', '--output-version', 'v1'], clientWith(nothing).client)
   expect(err).toBe('error: unknown command "convert" for "kubectl"\n')
 })
 
-test('an unknown flag is refused with the way to help', () => {
+test('rejects an unknown flag and points to --help', () => {
   const { err } = kubectl(['get', '--frob'], clientWith(nothing).client)
   expect(err).toBe("error: unknown flag: --frob\nSee 'kubectl get --help' for usage.\n")
 })
 
-test('a generator prints without asking any server', () => {
+test('a client dry run of a generator sends no request', () => {
   const { client, sent } = clientWith(nothing)
   const { out } = kubectl(['create', 'configmap', 'c', '--from-literal=a=1', '--dry-run=client', '-o', 'yaml'], client)
   expect(out).toBe('apiVersion: v1\ndata:\n  a: "1"\nkind: ConfigMap\nmetadata:\n  name: c\n')
   expect(sent).toEqual([])
 })
 
-test('what the server refuses is said in its words', () => {
+test('prints the error message of the server', () => {
   const { err, code } = kubectl(['get', 'pod', 'web'], clientWith(nothing).client)
   expect(err).toBe('Error from server (NotFound): pods "web" not found\n')
   expect(code).toBe(1)
@@ -111,7 +111,7 @@ test('a short name and a jsonpath find a field', () => {
   expect(out).toBe('web')
 })
 
-test('waiting goes on from plain data until the condition holds', () => {
+test('wait resumes from serialized state until the condition is met', () => {
   const ready = { ...POD, status: { conditions: [{ type: 'Ready', status: 'True' }] } }
   const watch =
     (type: string, object: unknown): Answer =>
@@ -125,7 +125,7 @@ test('waiting goes on from plain data until the condition holds', () => {
   expect(last).toMatchObject({ out: 'pod/web condition met\n', code: 0 })
 })
 
-test('waiting ends when its time is over', () => {
+test('wait fails after its timeout', () => {
   const quiet: Answer = (request) => (request.query?.watch ? { events: [{ type: 'ADDED', object: POD }] } : POD)
   const argv = ['wait', '--for=condition=Ready', 'pod/web', '--timeout=10s']
   const first = kubectl(argv, clientWith(quiet).client)

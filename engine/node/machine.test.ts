@@ -95,7 +95,7 @@ function lone(objects: Readonly<Record<string, object>> = {}) {
   }
 }
 
-test('a pod is pulled, started, asked to go, and leaves nothing behind', () => {
+test('pulls, starts and terminates a Pod, and releases its resources', () => {
   const world = lone()
   const first = pod({ image: 'nginx:1.27' })
   world.deliver(undefined, first)
@@ -117,7 +117,7 @@ test('a pod is pulled, started, asked to go, and leaves nothing behind', () => {
   expect(events.map((event) => event.split(':', 1)[0])).toEqual(['Pulling', 'Pulled', 'Created', 'Started', 'Killing'])
 })
 
-test('a running pod with a well probe costs nothing while nothing happens', () => {
+test('schedules no work for an idle Pod with a passing probe', () => {
   const world = lone()
   world.deliver(
     undefined,
@@ -128,7 +128,7 @@ test('a running pod with a well probe costs nothing while nothing happens', () =
   expect(world.get().waiting).toBe(0)
 })
 
-test('a container that keeps failing is left alone for ten seconds, then twenty', () => {
+test('backs off a crashing container for ten seconds, then twenty', () => {
   const world = lone()
   world.deliver(undefined, pod({ command: ['sh', '-c', 'exit 3'] }))
   world.run(45_000)
@@ -138,7 +138,7 @@ test('a container that keeps failing is left alone for ten seconds, then twenty'
   expect(world.get().events.filter((event) => event.startsWith('Started'))).toHaveLength(4)
 })
 
-test('an unknown image is refused in the words of the hub', () => {
+test('reports the Docker Hub error for an unknown image', () => {
   const world = lone()
   world.deliver(undefined, pod({ image: 'nosuchimage:1' }))
   world.run(5_000)
@@ -148,7 +148,7 @@ test('an unknown image is refused in the words of the hub', () => {
   )
 })
 
-test('a missing ConfigMap holds a container back until it is there', () => {
+test('starts a container only once its ConfigMap exists', () => {
   const objects: Record<string, object> = {}
   const world = lone(objects)
   const env = [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'cm', key: 'a' } } }]
@@ -160,7 +160,7 @@ test('a missing ConfigMap holds a container back until it is there', () => {
   expect(readContainerLog(world.get().slice, 'u1', 'main')).toEqual({ text: 'hello\n' })
 })
 
-test('a machine that lost its power starts its pods anew, and its lease shows the gap', () => {
+test('restarts Pods after a power loss, and leaves a gap in Lease renewals', () => {
   const running = pod({ image: 'nginx:1.27' })
   const world = lone({ 'pods default/p': running })
   world.deliver(undefined, running)
@@ -178,7 +178,7 @@ test('a machine that lost its power starts its pods anew, and its lease shows th
   expect(leaseRenewTime(world.get().slice, 70_000)).toBe(70_000)
 })
 
-test('a kubelet that begins again finds ready what was ready, and goes on probing it', () => {
+test('keeps containers ready across a kubelet restart, and resumes probing', () => {
   const running = pod({ image: 'nginx:1.27', readinessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 1 } })
   const world = lone({ 'pods default/p': running })
   world.deliver(undefined, running)
@@ -197,7 +197,7 @@ test('a kubelet that begins again finds ready what was ready, and goes on probin
   expect(world.get().status.containerStatuses?.[0]).toMatchObject({ ready: true, restartCount: 1 })
 })
 
-test('a machine in the middle of anything is plain data', () => {
+test('machine state survives a JSON round trip at any time', () => {
   const world = lone()
   world.deliver(undefined, pod({ command: ['sh', '-c', 'while true; do echo tick; sleep 1; done'] }))
   let looked = 0
@@ -213,7 +213,7 @@ test('a machine in the middle of anything is plain data', () => {
   expect('text' in log && log.text.split('tick').length).toBeGreaterThan(4)
 })
 
-test('a claim holds its pod back until a volume is bound to it; what is written there outlives the pod', () => {
+test('waits for a PVC to be bound, and keeps its data for the next Pod', () => {
   const claim = { spec: { volumeName: 'disk' }, status: { phase: 'Pending' } }
   const objects: Record<string, object> = {
     'persistentvolumeclaims default/c': claim,

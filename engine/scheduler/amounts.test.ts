@@ -20,7 +20,7 @@ const podOf = (spec: object): Pod =>
 
 const container = (cpu: string, more: object = {}) => ({ name: 'c', resources: { requests: { cpu } }, ...more })
 
-test('init containers count one at a time, sidecars beside all that follows', () => {
+test('init containers count one at a time, and sidecars add to every later container', () => {
   const pod = podOf({
     containers: [container('1'), container('500m')],
     initContainers: [container('2'), container('300m', { restartPolicy: 'Always' }), container('1900m')],
@@ -29,7 +29,7 @@ test('init containers count one at a time, sidecars beside all that follows', ()
   expect(podRequests(pod).requests).toEqual({ cpu: 2210 })
 })
 
-test('a container that asks for nothing counts 100m and 200 MiB when nodes are compared', () => {
+test('a container without requests counts as 100m and 200 MiB for scoring', () => {
   const { requests, counted } = podRequests(podOf({ containers: [{ name: 'a' }, container('1')] }))
   expect(requests).toEqual({ cpu: 1000 })
   expect(counted).toEqual({ cpu: 1100, memory: 2 * 200 * 1024 * 1024 })

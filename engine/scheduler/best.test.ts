@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { best } from './best.ts'
 
-test('of equals the one is taken that the heap happens to have on top', () => {
+test('ties are broken by heap order', () => {
   expect(best([471, 471, 471, 471, 471])).toBe(0)
   expect(best([469, 471, 471, 471, 471])).toBe(1)
   expect(best([469, 469, 471, 471, 471])).toBe(3)
@@ -25,7 +25,7 @@ function topOfHeap(scores: readonly number[]): number {
   return heap[0]!
 }
 
-test('the best is what a heap has on top', () => {
+test('the selected node is the root of a max-heap of the scores', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(5), { minLength: 1, maxLength: 200 }), (scores) => {
       expect(best(scores)).toBe(topOfHeap(scores))

@@ -76,7 +76,7 @@ function play(begun: Situation, apps: readonly number[]): number {
   return quickly
 }
 
-test('the quick way leads to the very node that the plain way finds', () => {
+test('the fast path selects the same node as the reference implementation', () => {
   let quickly = 0
   const cpus = fc.oneof(
     fc.array(fc.constantFrom(1, 2, 4), { minLength: 1, maxLength: 260 }),

@@ -167,5 +167,5 @@ for (let from = 0; from < PODS; from += BATCH) {
 const perPod = (spent: number): string => `${(spent / PODS).toFixed(1)} µs`
 console.log(
   `${NODES} nodes, ${PODS} pods of ${DEPLOYMENTS} deployments, ${ZONES} zones: ${placed} placed; ` +
-    `per pod ${perPod(turning)} for its turn, ${perPod(cpu() - began)} with news and answers`,
+    `per pod ${perPod(turning)} in the scheduling cycle, ${perPod(cpu() - began)} with watch events and responses`,
 )

@@ -239,7 +239,7 @@ const PROMISED: readonly Act[] = [
   { does: 'pod', which: 3, wish: undefined },
 ]
 
-test('what was remembered of nodes never changes a decision', () => {
+test('cached plugin results never change a scheduling decision', () => {
   let looked = 0
   fc.assert(
     fc.property(fc.array(act, { minLength: 5, maxLength: 40 }), (acts) => {
@@ -260,7 +260,7 @@ test('what was remembered of nodes never changes a decision', () => {
   expect(looked).toBeGreaterThan(100)
 })
 
-test('a scheduler that is written down and read again before every fact goes on as if nothing had happened', () => {
+test('serializing the state before every fact does not change behavior', () => {
   fc.assert(
     fc.property(fc.array(act, { minLength: 5, maxLength: 30 }), (acts) => {
       const [one, other] = [new World(), new World()]
@@ -274,7 +274,7 @@ test('a scheduler that is written down and read again before every fact goes on 
   )
 })
 
-test('books balance: what is left when all Pods are gone is what was there before', () => {
+test('node usage returns to zero when all Pods are deleted', () => {
   fc.assert(
     fc.property(fc.array(act, { maxLength: 30 }), (acts) => {
       const world = new World()
@@ -290,7 +290,7 @@ test('books balance: what is left when all Pods are gone is what was there befor
   )
 })
 
-test('a Pod that fits nowhere is told why, and is bound when room is made', () => {
+test('an unschedulable Pod gets a FailedScheduling event and is bound once resources are free', () => {
   const world = new World()
   world.write('nodes', 'n1', nodeOf('n1', PLAIN_NODE))
   world.write('nodes', 'n2', nodeOf('n2', { ...PLAIN_NODE, cordoned: true }))
@@ -307,7 +307,7 @@ test('a Pod that fits nowhere is told why, and is bound when room is made', () =
   ])
 })
 
-test('a more important Pod makes a less important one leave', () => {
+test('a higher-priority Pod preempts a lower-priority Pod', () => {
   const world = new World()
   world.write('nodes', 'n1', nodeOf('n1', PLAIN_NODE))
   world.write('pods', 'default/a', podOf('a', PLAIN_POD))
@@ -323,7 +323,7 @@ test('a more important Pod makes a less important one leave', () => {
   ])
 })
 
-test('a binding that is refused gives the room back, and the Pod is tried again', () => {
+test('a failed binding forgets the assumed Pod and requeues it', () => {
   const world = new World()
   world.write('nodes', 'n1', nodeOf('n1', PLAIN_NODE))
   world.runUntil(0)

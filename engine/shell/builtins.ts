@@ -401,7 +401,7 @@ function scriptFor(work: Work, task: Task, { from, rest: [first = ''] }: Invocat
   if (from === 'word') return first
   if (from === 'file') return work.host.files.read(absolutePath(task.scope.directory, first))
   const isTyped = work.host.interactive && task.channels[0]?.to === 'terminal'
-  return isTyped ? { failure: 'this is the shell already: give it -c SCRIPT or a file' } : WHAT_IS_READ
+  return isTyped ? { failure: 'nested interactive shells are not supported: pass -c SCRIPT or a file' } : WHAT_IS_READ
 }
 
 /** `sh -c`, `bash script`, `… | sh`: a shell in a shell. */

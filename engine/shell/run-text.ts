@@ -1,7 +1,8 @@
 /** Runs a text as a script in the current shell, for `eval`, `source` and traps. */
-import { parseScript } from './parse.ts'
+
 import type { Work } from './interpreter/context.ts'
 import { complain } from './interpreter/pipes.ts'
+import { parseScript } from './parse.ts'
 import type { Task } from './state.ts'
 
 export function runText(work: Work, task: Task, text: string, positional?: readonly string[]): number | undefined {

@@ -97,25 +97,25 @@ const SCRIPTS: readonly (readonly [what: string, script: string, out: string])[]
     '127\na\nbash: nosuch: command not found\n',
   ],
   ['braces', 'echo a{b,c}d {1..3} {e..a..2} {1..a} {10..1..4}', 'abd acd 1 2 3 e c a {1..a} 10 6 2\n'],
-  ['first letters', 's=hEllo; echo ${s^} ${s,,} ${s^^}; t=ABC; echo ${t,}', 'HEllo hello HELLO\naBC\n'],
+  ['case conversion', 's=hEllo; echo ${s^} ${s,,} ${s^^}; t=ABC; echo ${t,}', 'HEllo hello HELLO\naBC\n'],
   [
-    'a loop that counts',
+    'arithmetic for loop',
     'set -e; for ((i = 0; i < 9; i++)); do [[ $i == 2 ]] && continue; [[ $i == 4 ]] && break; echo $i; done; for ((;;)) do break; done; echo $i',
     '0\n1\n3\n4\n',
   ],
   ['double brackets', '[[ $A == x* && -z "" ]] && echo yes; [[ abc =~ ^a.c$ ]] && echo match', 'yes\nmatch\n'],
   [
-    'only what matters is asked',
+    '[[ ]] short-circuits',
     '[[ a == b && "$(echo one >> f)" ]]; [[ a || "$(echo two >> f)" ]]; [[ ! ( a && "$(echo three >> f)" ) || b == $(echo b) ]] && cat < f',
     'three\n',
   ],
   [
-    'what was asked is told',
+    'set -x traces the evaluated tests',
     'set -x; { [[ a == b && -n x ]]; [[ a == a && ! -n x || ( 1 -eq 2 ) ]]; [[ "$(echo a)" == b && "$(echo never)" ]]; } 2>&1',
     '+ [[ a == b ]]\n+ [[ a == a ]]\n+ [[ ! -n x ]]\n+ [[ 1 -eq 2 ]]\n++ echo a\n+ [[ a == b ]]\n',
   ],
   [
-    'groups of an expression',
+    'BASH_REMATCH capture groups',
     '[[ web-12 =~ ^([a-z]+)-([[:digit:]]+)$ && 1 -eq 1 ]] && echo ${BASH_REMATCH[2]} ${BASH_REMATCH[1]}',
     '12 web\n',
   ],
@@ -131,12 +131,12 @@ const SCRIPTS: readonly (readonly [what: string, script: string, out: string])[]
   ],
   ['set -a', "set -a; B=b; set +a; C=c; sh -c 'echo $B$C'", 'b\n'],
   [
-    'what a nested shell knows',
+    'a child shell inherits only exported variables',
     "f() { :; }; B=b; C=c sh -c 'echo $A $B $C; f 2>/dev/null || echo no f'; echo $C",
     'x c\nno f\n\n',
   ],
   [
-    'a trap at the end',
+    'EXIT trap',
     "sh -c 'trap \"echo bye\" EXIT; echo hi'; (trap 'echo $?' EXIT; exit 3); echo $?; sh -c 'trap \"echo so\" EXIT; set -e; false; echo never'; trap 'echo last' EXIT",
     'hi\nbye\n3\n3\nso\nlast\n',
   ],
@@ -153,7 +153,7 @@ const SCRIPTS: readonly (readonly [what: string, script: string, out: string])[]
     '-x\n-y z\n-w\n-v\ny z w\n',
   ],
   [
-    'arrays with names',
+    'associative arrays',
     'declare -A m=([one]=1 [two]=2); m[three]=3; k=two; echo ${m[$k]} ${m[three]} ${#m[@]}',
     '2 3 3\n',
   ],
@@ -173,11 +173,11 @@ for (const [what, script, out] of SCRIPTS)
     expect(result.out).toBe(out)
   })
 
-test('a loop that sleeps goes on after each sleep, and time passes', () => {
+test('a loop resumes after each sleep and advances the clock', () => {
   expect(play('for i in 1 2; do sleep 3; echo $i; done')).toMatchObject({ out: '1\n2\n', now: 6000 })
 })
 
-test('a job in the background runs beside the script, and wait waits for it', () => {
+test('a background job runs concurrently and wait blocks until it exits', () => {
   expect(play('sleep 5 & sleep 1; echo first; wait; echo second')).toMatchObject({ out: 'first\nsecond\n', now: 5000 })
 })
 
@@ -185,7 +185,7 @@ test('a pipeline streams through a command that waits', () => {
   expect(play('{ echo a; sleep 2; echo b; } | cat; echo end')).toMatchObject({ out: 'a\nb\nend\n', now: 2000 })
 })
 
-test('what is open asks for more lines, and what is wrong says where', () => {
+test('unterminated input is incomplete, and syntax errors name the token', () => {
   for (const text of ['echo "a', 'for i in 1; do', 'cat <<EOF\na', 'if true', 'a |', 'x=$(echo'])
     expect(parseScript(text)).toEqual({ incomplete: true })
   expect(parseScript('echo )')).toEqual({ error: "syntax error near unexpected token `)'" })

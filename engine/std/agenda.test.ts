@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Agenda, emptyAgenda, schedule, takeNext, upcoming } from './agenda.ts'
 
-test('the agenda hands out items by time, and first come first served within one instant', () => {
+test('returns items in time order, FIFO within one millisecond', () => {
   fc.assert(
     fc.property(fc.array(fc.option(fc.nat(20), { nil: undefined, freq: 3 })), (steps) => {
       let agenda: Agenda<number> = emptyAgenda()

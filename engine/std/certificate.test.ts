@@ -11,7 +11,7 @@ const text = certificateText({
   key: Array.from({ length: 32 }, (_, at) => (at * 37) % 256),
 })
 
-it('other programs can read a certificate made here', () => {
+it('node:crypto parses a generated certificate', () => {
   const { subject, issuer, subjectAltName, validFrom, validTo } = new X509Certificate(text)
   expect({ subject, issuer, subjectAltName }).toEqual({
     subject: 'CN=shop.example',
@@ -21,7 +21,7 @@ it('other programs can read a certificate made here', () => {
   expect([validFrom, validTo]).toEqual(['Jan  5 10:00:00 2026 GMT', 'Apr  5 10:00:00 2026 GMT'])
 })
 
-it('and it is read back as it was written', () => {
+it('a generated certificate round-trips', () => {
   expect(readCertificate(`a remark\n${text}`)).toEqual({
     commonName: 'shop.example',
     organizations: [],

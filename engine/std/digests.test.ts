@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { md5, sha1, sha256, sha512 } from './digests.ts'
 
-test('sums are those of every other program', () => {
+test('digests match the reference values', () => {
   expect(sha1('')).toBe('da39a3ee5e6b4b0d3255bfef95601890afd80709')
   expect(sha1('https://127.0.0.1:23712etcd-cluster')).toBe('1764ecc188264acc5cafdc172866cea45a1a7528')
   expect(md5('abc')).toBe('900150983cd24fb0d6963f7d28e17f72')

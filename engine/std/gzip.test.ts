@@ -5,7 +5,7 @@ import { gunzip, gzip } from './gzip.ts'
 
 const repeating = fc.array(fc.constantFrom('apiVersion: v1\n', 'kind: Pod\n', 'é', ' ', '{"a":1}'), { maxLength: 300 })
 
-test('other programs read what is written, and it is smaller where it repeats itself', () => {
+test('zlib reads the output, and repetitive input shrinks', () => {
   fc.assert(
     fc.property(repeating, (parts) => {
       const text = parts.join('')
@@ -15,7 +15,7 @@ test('other programs read what is written, and it is smaller where it repeats it
   expect(gzip([...Buffer.from('kind: Pod\n'.repeat(100))]).length).toBeLessThan(60)
 })
 
-test('what other programs write is read', () => {
+test('reads zlib output at several levels', () => {
   for (const level of [0, 1, 6, 9])
     fc.assert(
       fc.property(repeating, fc.uint8Array(), (parts, more) => {

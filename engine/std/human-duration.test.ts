@@ -4,7 +4,7 @@ import { humanDuration } from './human-duration.ts'
 const SECOND = 1000
 const [MINUTE, HOUR, DAY] = [60 * SECOND, 3600 * SECOND, 86_400 * SECOND]
 
-test('the longer ago, the less exactly it is said', () => {
+test('longer durations are printed with less precision', () => {
   expect(
     [9 * SECOND, 119 * SECOND, 2 * MINUTE, 9 * MINUTE + SECOND, 11 * MINUTE, 3 * HOUR, 3 * HOUR + 5 * MINUTE].map(
       humanDuration,
@@ -13,7 +13,7 @@ test('the longer ago, the less exactly it is said', () => {
   expect([9 * HOUR, 3 * DAY, 9 * DAY, 800 * DAY].map(humanDuration)).toEqual(['9h', '3d', '9d', '2y70d'])
 })
 
-test('a clock that is a little behind is no reason to worry', () => {
+test('tolerates one second of clock skew', () => {
   expect(humanDuration(-SECOND)).toBe('0s')
   expect(humanDuration(-5 * SECOND)).toBe('<invalid>')
 })

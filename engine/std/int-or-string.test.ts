@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { percentOf, scaledIntOrString } from './int-or-string.ts'
 
-test('a number is itself, a percentage a share of the whole, and anything else nothing', () => {
+test('scales percentages, keeps numbers and rejects other strings', () => {
   expect(scaledIntOrString(3, 10, true)).toBe(3)
   expect(scaledIntOrString('25%', 10, true)).toBe(3)
   expect(scaledIntOrString('25%', 10, false)).toBe(2)

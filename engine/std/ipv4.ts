@@ -48,7 +48,7 @@ export const networkOf = (address: Ipv4, length: number): Ipv4 => (address & mas
 export const parseCidr = rememberedByText((text): Cidr => {
   const [address = '', length = '32'] = text.split('/')
   const parsed = parseIpv4(address)
-  if (parsed === undefined) throw new Error(`${text} is no IPv4 range`)
+  if (parsed === undefined) throw new Error(`invalid IPv4 CIDR: ${text}`)
   const base = networkOf(parsed, Number(length))
   return { text: `${formatIpv4(base)}/${length}`, base, length: Number(length) }
 })

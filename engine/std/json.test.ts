@@ -39,16 +39,16 @@ test.each([
   ['"\\x"', "invalid character 'x' in string escape code"],
   ['"\\u00g0"', "invalid character 'g' in \\u hexadecimal character escape"],
   ['\ufeff{}', "invalid character 'ï' looking for beginning of value"],
-])('%j is refused: %s', (text, problem) => {
+])('rejects %j: %s', (text, problem) => {
   expect(parseJson(text)).toEqual({ problem })
 })
 
-test('what is nested too deep is refused and breaks nothing', () => {
+test('rejects deep nesting without a stack overflow', () => {
   expect(parseJson('['.repeat(1_000_000))).toEqual({ problem: 'exceeded max depth' })
   expect(parseJson(`${'['.repeat(1000)}${']'.repeat(1000)}`)).toHaveProperty('value')
 })
 
-test('numbers whose text says more than their value keep it', () => {
+test('keeps the source text of numbers that would not round-trip', () => {
   const [plain, whole, large, power] = parsedValue('[1, 1.0, 9223372036854775807, 1e2]') as unknown[]
   expect(isExactNumber(plain)).toBe(false)
   expect([whole, large, power].map((value) => (value as { text: string }).text)).toEqual([
@@ -59,12 +59,12 @@ test('numbers whose text says more than their value keep it', () => {
   expect(withPlainNumbers({ a: [exactNumber('1.0')] })).toEqual({ a: [1] })
 })
 
-test('values without such numbers are the very same', () => {
+test('returns the same reference if there are no exact numbers', () => {
   const value = { a: [1, { b: 'c' }] }
   expect(withPlainNumbers(value)).toBe(value)
 })
 
-test('a name that comes twice is told with its place, and the last value counts', () => {
+test('reports a duplicate key with its position and keeps the last value', () => {
   const parsed = parseJson('{"a":1,"b":2,"a":3}')
   if ('problem' in parsed) throw new Error(parsed.problem)
   expect(parsed.value).toEqual({ a: 3, b: 2 })

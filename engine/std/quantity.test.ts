@@ -52,7 +52,7 @@ const quantities = fc
   .tuple(fc.integer({ min: 0, max: 1_000_000 }), fc.integer({ min: 0, max: 999 }), fc.constantFrom(...suffixes))
   .map(([whole, fraction, suffix]) => `${whole}.${fraction}${suffix}`)
 
-test('the canonical text of a canonical text is itself, and stands for as much', () => {
+test('canonicalization is idempotent and preserves the value', () => {
   fc.assert(
     fc.property(quantities, (text) => {
       const once = quantityText(quantityOf(text))
@@ -62,7 +62,7 @@ test('the canonical text of a canonical text is itself, and stands for as much',
   )
 })
 
-test('what is added can be taken away again', () => {
+test('subtraction reverses addition', () => {
   fc.assert(
     fc.property(quantities, quantities, (a, b) => {
       const sum = addQuantities(quantityOf(a), quantityOf(b))
@@ -71,7 +71,7 @@ test('what is added can be taken away again', () => {
   )
 })
 
-test('a sum keeps the format of its first part, unless that is nothing', () => {
+test('a sum keeps the format of the first operand, unless it is zero', () => {
   expect(quantityText(addQuantities(quantityOf('1Gi'), quantityOf('1G')))).toBe('2073741824')
   expect(quantityText(addQuantities(quantityOf('0'), quantityOf('1Gi')))).toBe('1Gi')
   expect(quantityText(addQuantities(quantityOf('500m'), quantityOf('1500m')))).toBe('2')

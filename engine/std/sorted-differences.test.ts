@@ -13,7 +13,7 @@ const edited = (map: Sorted<number, number>, list: readonly Edit[]): Sorted<numb
     map,
   )
 
-test('every difference between two versions is told in order, and nothing else', () => {
+test('reports exactly the differences between two versions, in order', () => {
   fc.assert(
     fc.property(edits, edits, (first, second) => {
       const before = edited(emptySorted<number, number>(), first)
@@ -30,7 +30,7 @@ test('every difference between two versions is told in order, and nothing else',
   )
 })
 
-test('parts that hold some keys tell of every difference among them', () => {
+test('subtrees that cover a key range report every difference in it', () => {
   fc.assert(
     fc.property(edits, edits, fc.nat(300), fc.nat(100), (first, second, from, length) => {
       const before = edited(emptySorted<number, number>(), first)
@@ -47,7 +47,7 @@ test('parts that hold some keys tell of every difference among them', () => {
   )
 })
 
-test('what two versions share is not looked at', () => {
+test('reports only the changed key of a large map', () => {
   const before = edited(
     emptySorted<number, number>(),
     Array.from({ length: 5000 }, (_, key) => [key, key]),
@@ -57,7 +57,7 @@ test('what two versions share is not looked at', () => {
   expect(told).toEqual([4321])
 })
 
-test('a map that has grown in the middle tells of what has come', () => {
+test('reports keys inserted in the middle', () => {
   const grown = Array.from({ length: 5000 }, (_, key): Edit => [key * 2, key])
   const come = Array.from({ length: 40 }, (_, at): Edit => [4001 + at * 2, at])
   const before = edited(emptySorted<number, number>(), grown)

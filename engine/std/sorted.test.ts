@@ -43,13 +43,13 @@ test('a sorted map agrees with a native map, and old versions stay as they were'
   )
 })
 
-test('writing what is there already returns the same map', () => {
+test('a no-op write returns the same map', () => {
   const map = setSorted(emptySorted<string>(), 'a', 'x')
   expect(setSorted(map, 'a', 'x')).toBe(map)
   expect(deleteSorted(map, 'b')).toBe(map)
 })
 
-test('maps of the same size that are written in turn do not take each other’s ways', () => {
+test('interleaved writes to maps of one size do not share cached search paths', () => {
   const filled = (step: number) => sortedFrom(Array.from({ length: 200 }, (_, at) => [`key-${at * step}`, at]))
   const turn = fc.record({ of: fc.nat(2), key: fc.nat(600), value: fc.option(fc.nat(), { nil: undefined }) })
   fc.assert(
@@ -69,7 +69,7 @@ test('maps of the same size that are written in turn do not take each other’s 
   )
 })
 
-test('a name is found in every version of a map, whichever was looked into before', () => {
+test('getNamed is correct for every version, in any lookup order', () => {
   const few = sortedFrom([['pods', 1]])
   const more = setSorted(few, 'nodes', 2)
   const versions = [few, more, setSorted(more, 'pods', 3), deleteSorted(more, 'pods'), few]

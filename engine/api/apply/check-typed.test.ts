@@ -5,7 +5,7 @@ import '../../parts/index.ts'
 
 const mistakeIn = (spec: object): string | undefined => typedMistake(spec, structShape('core.v1.PodSpec'))
 
-test('what is wrong is found inside of maps and lists that are owned whole', () => {
+test('errors are found inside atomic maps and lists', () => {
   expect(mistakeIn({ nodeSelector: { a: ['x'] } })).toBe(
     '.nodeSelector.a: expected string, got &value.valueUnstructured{Value:[]interface {}{"x"}}',
   )
@@ -14,7 +14,7 @@ test('what is wrong is found inside of maps and lists that are owned whole', () 
   )
 })
 
-test('items by which nothing can be owned are refused', () => {
+test('associative list items without usable keys are rejected', () => {
   const why = '.containers: element 0: associative list with keys'
   expect(mistakeIn({ containers: [null] })).toBe(`${why} may not have a null element`)
   expect(mistakeIn({ containers: ['x'] })).toBe(`${why} may not have non-map elements`)

@@ -54,7 +54,7 @@ test('without subtrees nothing at or below a path of the other set is left', () 
   )
 })
 
-test('what changes nothing returns the very same set', () => {
+test('a no-op returns the same reference', () => {
   fc.assert(
     fc.property(set, (a) => {
       expect(union(a, a)).toBe(a)

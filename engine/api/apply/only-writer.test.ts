@@ -52,7 +52,7 @@ const podWith = ({ note, ...status }: Changed): KubeObject =>
 
 const kubelet = { manager: 'kubelet', operation: 'Update', apiVersion: 'v1', subresource: 'status' } as const
 
-test('what is said shortly is what would be written out', () => {
+test('compact entries expand to the full managedFields', () => {
   let saidShortly = 0
   fc.assert(
     fc.property(fc.array(changes, { minLength: 1, maxLength: 6 }), (all) => {
@@ -88,7 +88,7 @@ const slices = fc.record(
   { requiredKeys: ['endpoints'] },
 )
 
-test('who made an object and is alone with it owns all that it says', () => {
+test('the sole manager of an object owns all its fields', () => {
   const controller = { manager: 'controller', operation: 'Update', apiVersion: 'discovery.k8s.io/v1' } as const
   const sliceShape = ownedShape(SLICE)
   const empty = emptyValueOf(SLICE)

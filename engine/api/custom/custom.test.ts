@@ -20,7 +20,7 @@ const said = (value: unknown, schema: Schema, before?: unknown): readonly string
     ({ field, message }) => `${field}: ${message}`,
   )
 
-test('what a schema does not know is pruned and told, unless it is to be kept', () => {
+test('unknown fields are pruned and reported unless preserved', () => {
   const keeps = { 'x-kubernetes-preserve-unknown-fields': true }
   const schema = object({
     spec: object({ a: { type: 'string' }, free: { type: 'object', ...keeps }, half: object({ b: object({}) }, keeps) }),
@@ -42,7 +42,7 @@ test('what a schema does not know is pruned and told, unless it is to be kept', 
   expect(told).toEqual(['spec.nope', 'spec.half.b.gone', 'list[0].d'])
 })
 
-test('what has nothing to prune and nothing to fill in is the very same object', () => {
+test('an object with nothing to prune or default keeps its reference', () => {
   const schema = object({ spec: object({ a: { type: 'string', default: 'x' } }) })
   const value = { spec: { a: 'a' } }
   expect(filled(pruned(value, schema), schema)).toBe(value)
@@ -64,7 +64,7 @@ test('defaults come from the outside in, and stand in for nulls that are not all
   })
 })
 
-test('a value is told in which way it does not fit', () => {
+test('schema violations are reported per field', () => {
   const schema = object(
     {
       n: { type: 'integer', minimum: 1, maximum: 5 },
@@ -92,7 +92,7 @@ test('a value is told in which way it does not fit', () => {
   ])
 })
 
-test('one of several schemas fits, or the one that fits best is told about', () => {
+test('oneOf needs exactly one match and reports the closest alternative', () => {
   const schema = object(
     { a: { type: 'integer' }, b: { type: 'integer' } },
     { oneOf: [{ required: ['a'] }, { required: ['b'] }] },
@@ -107,7 +107,7 @@ test('one of several schemas fits, or the one that fits best is told about', () 
   ])
 })
 
-test('what did not change may stay as wrong as it is', () => {
+test('ratcheting accepts unchanged invalid values', () => {
   const keyed = { 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['k'] }
   const item = object({ k: { type: 'string' }, v: { type: 'string', maxLength: 1 } })
   const schema = object({ a: { type: 'string', maxLength: 1 }, l: { type: 'array', items: item, ...keyed } })
@@ -116,7 +116,7 @@ test('what did not change may stay as wrong as it is', () => {
   expect(said({ a: 'other', l: [{ k: 'x', v: 'other' }] }, schema, before)).toHaveLength(2)
 })
 
-test('sets and maps name nothing twice, and objects inside are objects', () => {
+test('list keys are unique and embedded resources are validated', () => {
   const schema = object({
     s: { type: 'array', 'x-kubernetes-list-type': 'set', items: { type: 'string' } },
     o: { type: 'object', 'x-kubernetes-embedded-resource': true, 'x-kubernetes-preserve-unknown-fields': true },
@@ -129,7 +129,7 @@ test('sets and maps name nothing twice, and objects inside are objects', () => {
   )
 })
 
-test('versions are told apart by their names', () => {
+test('versions sort by Kubernetes version priority', () => {
   const names = ['foo10', 'v1alpha1', 'v10', 'v2', 'v1beta2', 'bar', 'v11alpha2', 'v1beta10']
   expect(names.toSorted(byPreference)).toEqual([
     'v10',
@@ -143,7 +143,7 @@ test('versions are told apart by their names', () => {
   ])
 })
 
-test('rules are asked about the value beside which they stand, and about how it was', () => {
+test('CEL rules see self and oldSelf', () => {
   const rules = (...all: readonly object[]) => ({
     'x-kubernetes-validations': all as readonly ValidationRule[],
   })
@@ -176,7 +176,7 @@ test('rules are asked about the value beside which they stand, and about how it 
   expect(asked({ min: 3, max: 2 }, { min: 3, max: 2 })).toEqual([])
 })
 
-test('what a schema fills in is what the schema says', () => {
+test('defaults must satisfy their schema', () => {
   const schema = object({
     n: { type: 'integer', maximum: 3, default: 5 },
     o: object({ a: { type: 'string' } }, { default: { b: 1 } }),

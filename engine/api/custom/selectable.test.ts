@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { selectable } from './selectable.ts'
 
-test('selectors may name plain values that the schema knows, each once', () => {
+test('selectableFields must be unique scalar fields of the schema', () => {
   const properties = { spec: { type: 'object', properties: { color: { type: 'string' }, list: { type: 'array' } } } }
   const paths = ['.spec.color', '.spec.nope', '.spec.list', 'x', '', '.spec.color']
   const version = {

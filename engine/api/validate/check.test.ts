@@ -9,12 +9,12 @@ interface Port {
 
 const port = all<Port>(at('name', like(dnsLabel)), need('number', between(1, 65535)))
 
-test('checks of fields stand one under the other and report in that order', () => {
+test('field checks report in declaration order', () => {
   const problems = port({ name: 'A', number: 70000 }, 'spec.ports[0]')
   expect(problems.map(({ field }) => field)).toEqual(['spec.ports[0].name', 'spec.ports[0].number'])
 })
 
-test('a needed field that is empty is required, and nothing more is said of it', () => {
+test('an empty required field reports only Required', () => {
   expect(port({ number: 0 }, 'p').map(({ type, field }) => [type, field])).toEqual([['FieldValueRequired', 'p.number']])
 })
 
@@ -24,12 +24,12 @@ test('items are named by index and entries by key, entries in the order of their
   expect(eachEntry<number>(small)({ b: 4, a: 9 }, 'map').map(({ field }) => field)).toEqual(['map[a]', 'map[b]'])
 })
 
-test('of alternatives only the first that finds something speaks', () => {
+test('first() reports only the first failing check', () => {
   const check = first<string>(oneOf('a', 'b'), like(dnsLabel))
   expect(check('X', 'f')).toHaveLength(1)
 })
 
-test('what was found in an object is found once', () => {
+test('a memoized check runs once per object', () => {
   let looks = 0
   const check = remembered(() => {
     looks += 1

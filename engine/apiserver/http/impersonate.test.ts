@@ -40,7 +40,7 @@ const asBob = (server: ApiServer, path: string): string => {
   return JSON.stringify(serveHttp(server, { method: 'GET', path, headers, body: '' }, doorOf('alice'), AT)[1].body)
 }
 
-test('one may act as somebody for some requests only, and is told what is missing for the others', () => {
+test('constrained impersonation allows only the granted requests and names the missing permission', () => {
   const reader = grant(newApiServer(), 'bob', [{ apiGroups: [''], resources: ['pods', 'nodes'], verbs: ['list'] }])
   expect(asBob(reader, '/api/v1/pods')).toContain('cannot impersonate-on:user-info:list resource \\"pods\\"')
   const server = grant(reader, 'alice', [

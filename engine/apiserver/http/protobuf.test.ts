@@ -45,11 +45,11 @@ test.skipIf(!existsSync(SAMPLES))(
   },
 )
 
-test('what is written is read as the same', () => {
+test('an object survives a round trip', () => {
   expect(readProtobuf(writeProtobuf(CONFIG_MAP)!)).toEqual({ value: CONFIG_MAP })
 })
 
-test('scalars that are empty and no pointers are left out, pointers are kept', () => {
+test('zero-valued scalars are omitted unless they are pointers', () => {
   const text = (number: number, value: string) => writeField({ number, value: { bytes: value } })
   const metadata = text(1, 'a') + text(2, '') + writeField({ number: 10, value: { varint: 0n } })
   const head = text(1, text(1, 'v1') + text(2, 'ConfigMap'))
@@ -68,14 +68,14 @@ test('garbage is refused with a reason and never throws', () => {
   )
 })
 
-test('a body that is cut anywhere is refused or is another object, and never throws', () => {
+test('a truncated body never throws', () => {
   const whole = writeProtobuf(CONFIG_MAP)!
   let refused = 0
   for (let length = 0; length < whole.length; length++) if ('problem' in readProtobuf(whole.slice(0, length))) refused++
   expect(refused).toBeGreaterThan(whole.length / 2)
 })
 
-test('a server takes it, and answers in it', () => {
+test('the server accepts and returns protobuf', () => {
   const headers = {
     'content-type': 'application/vnd.kubernetes.protobuf',
     accept: 'application/vnd.kubernetes.protobuf',
@@ -108,7 +108,7 @@ test('a server takes it, and answers in it', () => {
   expect(table.body).toMatchObject({ kind: 'Table' })
 })
 
-test('a frame of a watch says how long it is', () => {
+test('a watch frame is length-prefixed', () => {
   const frame = writeWatchFrame('ADDED', CONFIG_MAP)!
   const length = [0, 1, 2, 3].reduce((sum, index) => sum * 256 + frame.charCodeAt(index), 0)
   expect(length).toBe(frame.length - 4)

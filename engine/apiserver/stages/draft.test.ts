@@ -28,7 +28,7 @@ function beginning(): ReturnType<typeof client> {
   return ask
 }
 
-test('Pods of one body share what they have in common, and each is somebody', () => {
+test('Pods created from one body share their spec but have distinct identities', () => {
   const ask = beginning()
   const [one, other] = [1, 2].map(() => ask({ verb: 'create', body: BODY }).body as Pod)
   expect(one!.spec).toBe(other!.spec)
@@ -37,7 +37,7 @@ test('Pods of one body share what they have in common, and each is somebody', ()
   expect(Number(other!.metadata.resourceVersion)).toBe(Number(one!.metadata.resourceVersion) + 1)
 })
 
-test('what has changed meanwhile is seen by the next one', () => {
+test('a change in the store invalidates the cached result', () => {
   const ask = beginning()
   ask({ verb: 'create', body: BODY })
   const urgent = { metadata: { name: 'urgent' }, value: 7, globalDefault: true }

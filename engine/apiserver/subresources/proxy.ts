@@ -121,7 +121,7 @@ const passOn: Stage = (exchange, _server, at) => {
   if (isStatus(target)) return target
   const question: ProxyQuestion = { namespace: exchange.request.namespace ?? '', ...target, request }
   const answer = wantsSlash(request) ? withSlash(request) : (at.call?.('proxy', question) as ProxyAnswer | Status)
-  if (answer === undefined) return unavailable('error trying to reach service: nobody answers')
+  if (answer === undefined) return unavailable('error trying to reach service: no response')
   if (isStatus(answer)) return answer
   const { code, headers, body } = withOwnLinks(answer, request)
   return { ...exchange, response: { code, headers, body: body as never } }
@@ -137,10 +137,10 @@ const pagesOfKubelet: Stage = (exchange, _server, at) => {
   if (status?.addresses?.some(({ address }) => LOOPBACK.test(address))) return NOT_ALLOWED
   const request = exchange.request.body as Draft as unknown as ProxiedRequest
   if (request.port !== '' && request.port !== KUBELET_PORT)
-    return failure(501, '', `kubefold does not model what else than its kubelet a node serves on port ${request.port}`)
+    return failure(501, '', `kubefold does not model proxying to node port ${request.port}, only to the kubelet`)
   if (wantsSlash(request)) return { ...exchange, response: withSlash(request) as never }
   const answer = at.behind?.({ program: 'kubelet', machine: metadata!.name, path: request.path })
-  if (!answer) return unavailable('error trying to reach service: nobody answers')
+  if (!answer) return unavailable('error trying to reach service: no response')
   if (isStatus(answer.body)) return answer.body
   const { code, body, contentType = 'application/json' } = answer
   return { ...exchange, response: { code, headers: { 'Content-Type': contentType }, body: body as never } }

@@ -28,7 +28,7 @@ function unmetAfter(asked: Exercise, time: number) {
   return gradeWorld(asked, then, gradingOf(asked, began, then)).tasks[0]!.unmet
 }
 
-test('who comes to an open door gets an answer, and it counts when the last has left', () => {
+test('a healthy Service serves all requests, and the check passes when the traffic ends', () => {
   const quiet = exercise('[]')
   expect(unmetAfter(quiet, seconds(59))).toMatchObject({
     says: 'still-open',
@@ -37,7 +37,7 @@ test('who comes to an open door gets an answer, and it counts when the last has 
   expect(unmetAfter(quiet, minutes(4))).toBeUndefined()
 })
 
-test('what others type, and what happens to machines, keeps visitors away', () => {
+test('injected commands and node faults cause failed requests', () => {
   const closed = exercise('[{ at: 10, typed: kubectl scale deployment web --replicas=0 }]')
   expect(unmetAfter(closed, minutes(5))).toMatchObject({ says: 'too-few-served' })
   const dark = exercise('[{ at: 10, fault: NodeCrash, hits: node-1, lasts: 30 }]')

@@ -19,14 +19,20 @@ test('a question of an exam has a domain and points', () => {
 })
 
 test.each([
-  ['level: exam', 'exam: a question of an exam needs a domain and points'],
-  ['level: fix\nexam: { domain: storage, points: 5 }', 'exam: belongs to questions with level: exam'],
-  ['level: exam\nexam: { points: 5 }', 'exam.domain: one word, like networking'],
-  ['level: exam\nexam: { domain: storage, points: half }', 'exam.points: a whole number, at least 1'],
-  ['level: exam\nexam: { domain: storage, points: 0 }', 'exam.points: a whole number, at least 1'],
-  ['scene: { visitors: { page: "http://x", minutes: 5 } }', 'scene.visitors: need a page, minutes and everySeconds'],
-  ['scene: { troubles: [{ typed: date }] }', 'scene.troubles[0]: needs at: seconds from the beginning'],
-  ['scene: { troubles: [{ at: 5, fault: NodeCrash }] }', 'scene.troubles[0]: a fault needs hits and lasts'],
+  ['level: exam', 'exam: an exam question needs a domain and points'],
+  ['level: fix\nexam: { domain: storage, points: 5 }', 'exam: allowed only with level: exam'],
+  ['level: exam\nexam: { points: 5 }', 'exam.domain: must be one word, such as networking'],
+  ['level: exam\nexam: { domain: storage, points: half }', 'exam.points: must be an integer of at least 1'],
+  ['level: exam\nexam: { domain: storage, points: 0 }', 'exam.points: must be an integer of at least 1'],
+  [
+    'scene: { visitors: { page: "http://x", minutes: 5 } }',
+    'scene.visitors: page, minutes and everySeconds are required',
+  ],
+  ['scene: { troubles: [{ typed: date }] }', 'scene.troubles[0]: missing required field at (seconds from the start)'],
+  [
+    'scene: { troubles: [{ at: 5, fault: NodeCrash }] }',
+    'scene.troubles[0]: a fault needs hits (its target) and lasts (its duration in seconds)',
+  ],
 ])('%s is refused', (lines, says) => {
   expect(readExercise(question(lines))).toBe(says)
 })

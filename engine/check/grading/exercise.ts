@@ -186,15 +186,17 @@ const WITHOUT_SUBJECT = ['oneOf', 'can', 'visit', 'typed', 'admits', 'finds', 's
 const wrong = (place: string, what: string): { readonly exercise: string } => ({ exercise: `${place}: ${what}` })
 
 function checkOf(value: unknown, place: string): Check {
-  if (!isFields(value)) throw wrong(place, 'a check is a map')
+  if (!isFields(value)) throw wrong(place, 'a check must be a map')
   const kinds = CHECKS.filter((kind) => kind in value)
-  if (kinds.length !== 1) throw wrong(place, `a check has exactly one of ${CHECKS.join(', ')}`)
+  if (kinds.length !== 1) throw wrong(place, `a check must have exactly one of ${CHECKS.join(', ')}`)
   if (kinds[0] === 'all')
     return { all: (value.all as unknown[]).map((part, at) => checkOf(part, `${place}.all[${at}]`)) }
-  if (kinds[0] === 'can' && typeof value.as !== 'string') throw wrong(place, 'needs as: who it is that can')
+  if (kinds[0] === 'can' && typeof value.as !== 'string')
+    throw wrong(place, 'missing required field as (the user to authorize)')
   if ((kinds[0] === 'visit' || kinds[0] === 'typed') && typeof value.shows !== 'string')
-    throw wrong(place, 'needs shows: what is to be seen')
-  if (kinds[0] === 'finds' && typeof value.in !== 'string') throw wrong(place, 'needs in: a folder of manifests')
+    throw wrong(place, 'missing required field shows (the expected text)')
+  if (kinds[0] === 'finds' && typeof value.in !== 'string')
+    throw wrong(place, 'missing required field in (a folder of manifests)')
   if (kinds[0] === 'reach') subjectOf({ ...(value.from as Fields), resource: 'pods' }, `${place}.from`)
   else if (!WITHOUT_SUBJECT.includes(kinds[0]!)) subjectOf(value[kinds[0]!], `${place}.${kinds[0]}`)
   return value as Check
@@ -208,7 +210,7 @@ function subjectOf(value: unknown, place: string): void {
 
 function taskOf(id: string, value: unknown): Task {
   const place = `tasks.${id}`
-  if (!isFields(value)) throw wrong(place, 'a task is a map')
+  if (!isFields(value)) throw wrong(place, 'a task must be a map')
   const { mode = 'level', weight = 1, needs = [], check, within, when } = value
   if (!MODES.includes(String(mode))) throw wrong(`${place}.mode`, `one of ${MODES.join(', ')}`)
   return {
@@ -225,26 +227,28 @@ function taskOf(id: string, value: unknown): Task {
 function visitorsOf(value: unknown): Visitors {
   const { page, minutes, everySeconds } = isFields(value) ? value : {}
   if (typeof page !== 'string' || !(Number(minutes) > 0) || !(Number(everySeconds) > 0))
-    throw wrong('scene.visitors', 'need a page, minutes and everySeconds')
+    throw wrong('scene.visitors', 'page, minutes and everySeconds are required')
   return { page, minutes: Number(minutes), everySeconds: Number(everySeconds) }
 }
 
 function troubleOf(value: unknown, place: string): Trouble {
-  if (!isFields(value) || typeof value.at !== 'number') throw wrong(place, 'needs at: seconds from the beginning')
+  if (!isFields(value) || typeof value.at !== 'number')
+    throw wrong(place, 'missing required field at (seconds from the start)')
   if (typeof value.typed === 'string') return value as Trouble
   if (!FAULTS.includes(value.fault as never)) throw wrong(place, `needs typed, or a fault: one of ${FAULTS.join(', ')}`)
   if (typeof value.hits !== 'string' || typeof value.lasts !== 'number')
-    throw wrong(place, 'a fault needs hits and lasts')
+    throw wrong(place, 'a fault needs hits (its target) and lasts (its duration in seconds)')
   return value as Trouble
 }
 
 function examOf(level: unknown, value: unknown): ExamQuestion | undefined {
   if (level !== 'exam' && value === undefined) return undefined
-  if (level !== 'exam') throw wrong('exam', 'belongs to questions with level: exam')
-  if (!isFields(value)) throw wrong('exam', 'a question of an exam needs a domain and points')
+  if (level !== 'exam') throw wrong('exam', 'allowed only with level: exam')
+  if (!isFields(value)) throw wrong('exam', 'an exam question needs a domain and points')
   const { domain, points } = value
-  if (typeof domain !== 'string' || !/^[a-z-]+$/.test(domain)) throw wrong('exam.domain', 'one word, like networking')
-  if (!Number.isInteger(points) || Number(points) < 1) throw wrong('exam.points', 'a whole number, at least 1')
+  if (typeof domain !== 'string' || !/^[a-z-]+$/.test(domain))
+    throw wrong('exam.domain', 'must be one word, such as networking')
+  if (!Number.isInteger(points) || Number(points) < 1) throw wrong('exam.points', 'must be an integer of at least 1')
   return { domain, points: Number(points) }
 }
 
@@ -253,7 +257,7 @@ function exerciseOf(value: unknown): Exercise {
   const { id, level = 'do', minutes = 10, world = {}, scene = {}, tasks } = value
   const exam = examOf(level, value.exam)
   if (typeof id !== 'string') throw wrong('id', 'is missing')
-  if (!isFields(tasks) || Object.keys(tasks).length === 0) throw wrong('tasks', 'there are none')
+  if (!isFields(tasks) || Object.keys(tasks).length === 0) throw wrong('tasks', 'at least one task is required')
   const {
     nodes = 3,
     controlPlanes = 0,

@@ -4,8 +4,8 @@ import { sentence } from './sentences.ts'
 
 const OWN = { slow: 'It waits for {found} seconds.' }
 
-test('an own sentence is filled in; of an object that is missing, it is said that it is', () => {
+test('a custom message is formatted, or replaced by the not-found message if the object is missing', () => {
   expect(sentence('slow', { object: 'press', found: '300' }, 'en', OWN)).toBe('It waits for 300 seconds.')
   const missing = { object: 'press', resource: 'pods', nearest: 'till, door' }
-  expect(sentence('slow', missing, 'en', OWN)).toBe('There is no press among the pods. What is there: till, door.')
+  expect(sentence('slow', missing, 'en', OWN)).toBe('press was not found in pods. Found: till, door.')
 })

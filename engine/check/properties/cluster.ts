@@ -21,14 +21,14 @@ type WithStatus = {
 
 const clusterProperties: readonly Property[] = [
   eachStep('each write has the revision after the one before', {
-    because: 'a watch is resumed from a revision, and a gap would be news that nobody got',
+    because: 'watches resume from a revision, so a gap would be a lost event',
     broken: ({ revision, after }) =>
       after && after.metadata.resourceVersion !== String(revision)
-        ? `it was written at ${revision} and says ${after.metadata.resourceVersion}`
+        ? `it was written at revision ${revision} but has resourceVersion ${after.metadata.resourceVersion}`
         : undefined,
   }),
   eachStep('an object keeps its uid, its name and its time of creation', {
-    because: 'another object of the same name is another object, and whoever holds the old one must be able to tell',
+    because: 'clients must be able to distinguish an object from a recreated one with the same name',
     broken: ({ before, after }) =>
       before &&
       after &&
@@ -37,22 +37,22 @@ const clusterProperties: readonly Property[] = [
         ? `uid ${before.metadata.uid} became ${after.metadata.uid}`
         : undefined,
   }),
-  eachStep('a generation never goes back', {
+  eachStep('metadata.generation never decreases', {
     because: 'observedGeneration is compared with it',
     broken: ({ before, after }) =>
       before && after && (after.metadata.generation ?? 0) < (before.metadata.generation ?? 0)
         ? `it was ${before.metadata.generation} and is ${after.metadata.generation}`
         : undefined,
   }),
-  eachStep('what is being deleted is never undeleted', {
-    because: 'finalizers have begun their work and cannot take it back',
+  eachStep('a deletionTimestamp is never removed', {
+    because: 'finalizers may already have run, and cleanup cannot be undone',
     broken: ({ before, after }) =>
       after && before?.metadata.deletionTimestamp !== undefined && after.metadata.deletionTimestamp === undefined
         ? 'its deletionTimestamp is gone'
         : undefined,
   }),
-  eachStep('nothing is made in a namespace that does not exist', {
-    because: 'nobody would ever delete it again',
+  eachStep('no object is created in a namespace that does not exist', {
+    because: 'the namespace controller would never delete it',
     broken: ({ before, after }, world) => {
       const namespace = !before && after?.metadata.namespace
       return namespace && !getObject(storeOf(world), 'namespaces', namespace)
@@ -60,7 +60,7 @@ const clusterProperties: readonly Property[] = [
         : undefined
     },
   }),
-  eventually('every node that has power is ready', {
+  eventually('every running node is Ready', {
     because: 'its kubelet renews its lease again, and the taints go',
     within: minutes(8),
     broken: (world) =>
@@ -71,8 +71,8 @@ const clusterProperties: readonly Property[] = [
         )
         .map((node) => ({ object: `Node ${node.metadata.name}`, says: 'it is not Ready' })),
   }),
-  eventually('no namespace is left being deleted', {
-    because: 'once what was in it is gone, so is its finalizer',
+  eventually('no namespace stays Terminating', {
+    because: 'its finalizer is removed once its contents are deleted',
     within: minutes(8),
     broken: (world) =>
       listObjects(storeOf(world), 'namespaces')
@@ -80,7 +80,7 @@ const clusterProperties: readonly Property[] = [
         .map((namespace) => ({ object: `Namespace ${namespace.metadata.name}`, says: 'it is still Terminating' })),
   }),
   sometimes('a node was not ready', {
-    because: 'a search that never lost a node has not searched',
+    because: 'the search must cover node failures',
     of: 'nodes',
     seen: ({ after }) =>
       (after as WithStatus | undefined)?.status?.conditions?.some(

@@ -15,13 +15,13 @@ function unlikeWanted(world: World, set: DaemonSet): readonly Violation[] {
     const count = living.filter((pod) => targetOf(pod) === name).length
     const wanted = fitness(set, node).start ? 1 : count
     const object = `DaemonSet ${set.metadata.namespace}/${set.metadata.name}`
-    return count === wanted ? [] : [{ object, says: `it has ${count} Pods on ${name}, where it wants one` }]
+    return count === wanted ? [] : [{ object, says: `it has ${count} Pods on ${name}, instead of one` }]
   })
 }
 
 export const daemonSetProperties: readonly Property[] = [
-  eventually('every DaemonSet has one Pod on every node that it wants', {
-    because: 'what it runs there (a log collector, a network plugin) is missed on every node that lacks it',
+  eventually('every DaemonSet has one Pod on each eligible node', {
+    because: 'every node needs its daemons, such as a log collector or a network plugin',
     within: minutes(8),
     broken: (world) =>
       listObjects(storeOf(world), 'daemonsets.apps')

@@ -10,23 +10,22 @@ const isPaused = ({ spec }: Deployment): boolean => spec.paused === true
 function unfinished({ metadata, spec, status }: Deployment): string | undefined {
   const wanted = spec.replicas ?? 1
   if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 1))
-    return 'its latest wish has not been seen by its controller'
-  if ((status?.updatedReplicas ?? 0) !== wanted)
-    return `${status?.updatedReplicas ?? 0} of ${wanted} Pods are of the latest template`
-  if ((status?.replicas ?? 0) !== wanted) return `${status?.replicas} Pods are there and ${wanted} are wanted`
+    return 'its controller has not observed the latest generation'
+  if ((status?.updatedReplicas ?? 0) !== wanted) return `${status?.updatedReplicas ?? 0} of ${wanted} Pods are updated`
+  if ((status?.replicas ?? 0) !== wanted) return `${status?.replicas} Pods exist and ${wanted} are desired`
   if ((status?.availableReplicas ?? 0) !== wanted)
     return `${status?.availableReplicas ?? 0} of ${wanted} Pods are available`
   return undefined
 }
 
 export const deploymentProperties: readonly Property[] = [
-  always('a Deployment counts no more available Pods than Pods', {
-    because: 'availability is counted among what is there',
+  always('availableReplicas of a Deployment never exceeds replicas', {
+    because: 'available Pods are a subset of all Pods',
     of: 'deployments.apps',
     broken: (object) => {
       const { status } = object as Deployment
       const [available, all] = [status?.availableReplicas ?? 0, status?.replicas ?? 0]
-      return available > all ? `it says ${available} of ${all} are available` : undefined
+      return available > all ? `it reports that ${available} of ${all} are available` : undefined
     },
   }),
   always('a Deployment has not observed a generation that does not exist yet', {
@@ -39,8 +38,8 @@ export const deploymentProperties: readonly Property[] = [
         : undefined
     },
   }),
-  eventually('every Deployment is whole: all of its Pods are of the latest template, and available', {
-    because: 'when nothing breaks any more, what was asked for must come about',
+  eventually('every Deployment completes its rollout: all Pods are updated and available', {
+    because: 'once faults stop, the cluster must converge on the desired state',
     within: minutes(12),
     broken: (world) =>
       (listObjects(storeOf(world), 'deployments.apps') as Deployment[])

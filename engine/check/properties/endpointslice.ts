@@ -28,12 +28,12 @@ function unlikePods(world: World, service: Service): readonly Violation[] {
   )
   return has === wants
     ? []
-    : [{ object: `Service ${key}`, says: `its slices lead to [${has}], its ready Pods are [${wants}]` }]
+    : [{ object: `Service ${key}`, says: `its EndpointSlices list [${has}], its ready Pods are [${wants}]` }]
 }
 
 export const endpointSliceProperties: readonly Property[] = [
-  always('a slice holds at most a hundred endpoints, none of them twice', {
-    because: 'slices are small so that a change in one of them is little to send',
+  always('an EndpointSlice has at most 100 endpoints and no duplicates', {
+    because: 'small slices keep updates cheap to distribute',
     of: 'endpointslices.discovery.k8s.io',
     broken: (object) => {
       const endpoints = (object as EndpointSlice).endpoints ?? []
@@ -46,16 +46,16 @@ export const endpointSliceProperties: readonly Property[] = [
       return undefined
     },
   }),
-  eventually('every Service with a selector leads to its ready Pods and to no others', {
-    because: 'that is the promise behind its name',
+  eventually('the ready endpoints of every Service with a selector are exactly its ready Pods', {
+    because: 'traffic must reach ready Pods only',
     within: minutes(8),
     broken: (world) =>
       (listObjects(storeOf(world), 'services') as Service[])
         .filter(({ spec }) => Object.keys(spec.selector ?? {}).length > 0 && spec.type !== 'ExternalName')
         .flatMap((service) => unlikePods(world, service)),
   }),
-  eventually('no slice is left without its Service', {
-    because: 'addresses that nobody keeps up to date lead astray',
+  eventually('no EndpointSlice outlives its Service', {
+    because: 'stale endpoints misroute traffic',
     within: minutes(8),
     broken: (world) =>
       listObjects(storeOf(world), 'endpointslices.discovery.k8s.io')

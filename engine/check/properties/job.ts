@@ -6,8 +6,8 @@ import { objectsByIndex } from '../../etcd/store.ts'
 import { always, eachStep, type Property } from './property.ts'
 
 export const jobProperties: readonly Property[] = [
-  always('a Job that says how much there is to do never counts more than that', {
-    because: 'each Pod is counted once, whatever crashes between its end and the count',
+  always('status.succeeded of a Job never exceeds spec.completions', {
+    because: 'each Pod is counted once, even if the controller crashes',
     of: 'jobs.batch',
     broken: (object) => {
       const { spec, status } = object as Job
@@ -17,8 +17,8 @@ export const jobProperties: readonly Property[] = [
         : undefined
     },
   }),
-  eachStep('a Job is over only when every Pod that ended is counted', {
-    because: 'whoever waits for the Job reads its counts then',
+  eachStep('a Job finishes only after all terminated Pods are counted', {
+    because: 'clients read the final counts as soon as the Job finishes',
     of: 'jobs.batch',
     broken: ({ before, after }, world) => {
       const [was, is] = [before as Job | undefined, after as Job | undefined]

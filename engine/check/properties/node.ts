@@ -42,7 +42,7 @@ function unlikeBooks(machine: Machine): readonly Violation[] {
   const living = recordsIn(machine).filter((record) => !isOver(record)).length
   return held.pods === living
     ? []
-    : [{ object: `Machine ${name}`, says: `it has ${living} Pods and has set ${held.pods} places aside` }]
+    : [{ object: `Machine ${name}`, says: `it has ${living} Pods but has allocated ${held.pods} Pod slots` }]
 }
 
 const selects = ({ spec }: Service): boolean => Object.keys(spec.selector ?? {}).length > 0 && spec.clusterIP !== 'None'
@@ -69,7 +69,7 @@ function silent(world: World, service: Service): readonly Violation[] {
     .filter(({ name }) => !hasSorted(world.faults.down, name))
     .flatMap(({ name }) => {
       const { verdict } = connect(machines, { of: 'machine', node: name }, service.spec.clusterIP!, port)
-      return verdict.outcome === 'answered' ? [] : [{ object, says: `${name} asks it in vain: ${verdict.words}` }]
+      return verdict.outcome === 'answered' ? [] : [{ object, says: `${name} cannot connect to it: ${verdict.words}` }]
     })
 }
 
@@ -82,23 +82,23 @@ export const machineProperties: readonly Property[] = [
       return twice && `container ${twice} runs twice`
     },
   }),
-  eventually('nothing runs on a machine for a Pod that is gone', {
-    because: 'nobody would ever stop it again',
+  eventually('no containers keep running for a deleted Pod', {
+    because: 'orphaned containers would never be stopped',
     within: minutes(8),
     broken: (world) => sortedValues(world.machines).flatMap((machine) => leftovers(world, machine)),
   }),
-  eventually('a machine has set aside room for the Pods it has, and for no others', {
-    because: 'room that is never given back is lost to every later Pod',
+  eventually('a kubelet allocates resources only for its active Pods', {
+    because: 'leaked allocations block later Pods',
     within: minutes(8),
     broken: (world) => sortedValues(world.machines).flatMap(unlikeBooks),
   }),
-  eventually('a Service with ready Pods answers on every machine', {
-    because: 'slices, rules, routes and addresses have caught up with each other',
+  eventually('a Service with ready Pods is reachable from every node', {
+    because: 'EndpointSlices, kube-proxy rules and routes must converge',
     within: minutes(8),
     broken: (world) => listObjects(storeOf(world), 'services').flatMap((service) => silent(world, service)),
   }),
   sometimes('a container was lost with its machine', {
-    because: 'a loss of power is the hardest end there is',
+    because: 'the search must cover power loss',
     of: 'pods',
     seen: ({ after }) =>
       ((after as Pod | undefined)?.status?.containerStatuses ?? []).some(
@@ -106,7 +106,7 @@ export const machineProperties: readonly Property[] = [
       ),
   }),
   sometimes('something was written while a component was down', {
-    because: 'whoever comes back must find out what has happened without it',
+    because: 'a restarted component must catch up on the changes it missed',
     seen: (_change, { faults }) => faults.down.size > 0,
   }),
 ]

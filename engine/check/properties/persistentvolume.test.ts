@@ -28,7 +28,7 @@ const attachment = (nodeName: string) => ({
   spec: { attacher: 'disks.example.com', source: { persistentVolumeName: 'disk' }, nodeName },
 })
 
-test('a disk for one writer that two nodes have is found out', () => {
+test('a ReadWriteOnce volume attached to two nodes is detected', () => {
   const { run, world } = cluster({ nodes: 2 })
   for (const object of [VOLUME, attachment('node-1'), attachment('node-2')])
     run(`echo '${JSON.stringify(object)}' | kubectl create -f -`)

@@ -7,8 +7,8 @@ import { always, type Property } from './property.ts'
 const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 
 export const persistentVolumeProperties: readonly Property[] = [
-  always('no two claims have the same PersistentVolume', {
-    because: 'two programs that write to one disk, each believing that it is alone, destroy what is on it',
+  always('no two PVCs are bound to the same PersistentVolume', {
+    because: 'two uncoordinated writers corrupt a volume',
     of: 'persistentvolumeclaims',
     broken: (object, world) => {
       const { metadata, spec, status } = object as PersistentVolumeClaim
@@ -20,8 +20,8 @@ export const persistentVolumeProperties: readonly Property[] = [
         : undefined
     },
   }),
-  always('a disk for one writer is attached to one node', {
-    because: 'two nodes that write to one file system, each with its own idea of what is on it, destroy it',
+  always('a ReadWriteOnce volume is attached to at most one node', {
+    because: 'mounting a file system on two nodes corrupts it',
     of: ATTACHMENTS,
     broken: (object, world) => {
       const { metadata, spec, status } = object as VolumeAttachment

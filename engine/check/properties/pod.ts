@@ -44,7 +44,7 @@ function overcommitted(pod: Pod, world: World): string | undefined {
   if (room === undefined) return undefined
   const name = pod.spec.nodeName!
   const sum = podsOn(world, name).reduce((total, { spec }) => total + requestedCpu(spec), 0)
-  return sum > milli(room) ? `node ${name} has ${sum}m of cpu requested and ${milli(room)}m to give` : undefined
+  return sum > milli(room) ? `node ${name} has ${sum}m of cpu requested and ${milli(room)}m allocatable` : undefined
 }
 
 function overcrowded(pod: Pod, world: World): string | undefined {
@@ -72,36 +72,36 @@ const specOf = (pod: KubeObject): unknown => asPod(pod)?.spec
 const PHASES = ['Pending', 'Running', 'Succeeded', 'Failed']
 
 export const podProperties: readonly Property[] = [
-  always('no node has more cpu requested of it than it has', {
-    because: 'a request is a promise, and the scheduler only promises what a node can keep',
+  always('CPU requests on a node never exceed its allocatable CPU', {
+    because: 'requests are guaranteed, so the scheduler must not overcommit them',
     of: 'pods',
     goesBy: specOf,
     broken: (pod, world) => overcommitted(pod as Pod, world),
   }),
   always('no node runs more Pods than it allows', {
-    because: 'each Pod needs an address and a slot of the kubelet, and maxPods says how many there are',
+    because: 'each Pod needs an IP address and one of the maxPods slots of the kubelet',
     of: 'pods',
     goesBy: specOf,
     broken: (pod, world) => overcrowded(pod as Pod, world),
   }),
   eachStep('a Pod stays on the node it was bound to', {
-    because: 'its containers and their files are there; another node gets another Pod',
+    because: 'Pods are never moved, only replaced',
     of: 'pods',
     broken: ({ before, after }) => {
       const [from, to] = [asPod(before)?.spec.nodeName, asPod(after)?.spec.nodeName]
       return from && after && from !== to ? `it moved from ${from} to ${to ?? 'nowhere'}` : undefined
     },
   }),
-  eachStep('a Pod that has ended does not run again', {
-    because: 'Succeeded and Failed are final, and whoever wants another run makes another Pod',
+  eachStep('a Pod never leaves a terminal phase', {
+    because: 'Succeeded and Failed are final; another run needs a new Pod',
     of: 'pods',
     broken: ({ before, after }) =>
       before && after && isPodTerminal(before as Pod) && !isPodTerminal(after as Pod)
         ? `it was ${asPod(before)!.status!.phase} and is ${asPod(after)!.status?.phase}`
         : undefined,
   }),
-  eachStep('a container is never restarted less often than before', {
-    because: 'restartCount only grows; a smaller one would hide a crash',
+  eachStep('restartCount never decreases', {
+    because: 'a lower count would hide a crash',
     of: 'pods',
     broken({ before, after }) {
       const old = restartsOf(asPod(before))
@@ -138,8 +138,8 @@ export const podProperties: readonly Property[] = [
       return phase === undefined || PHASES.includes(phase) ? undefined : `its phase is ${phase}`
     },
   }),
-  always('no two Pods on the Pod network have the same address', {
-    because: 'the machine that gives an address out takes it back before it gives it again',
+  always('no two Pods on the Pod network have the same IP address', {
+    because: 'IPAM releases an address before it reuses it',
     of: 'pods',
     goesBy: (pod) => asPod(pod)?.status?.podIP,
     broken: (object, world) => {
@@ -148,8 +148,8 @@ export const podProperties: readonly Property[] = [
       return twin && `it has ${pod.status!.podIP}, and so has ${twin.metadata.name}`
     },
   }),
-  eventually('no Pod is left being deleted', {
-    because: 'when its grace period is over and its node is there, nothing holds it',
+  eventually('no Pod stays Terminating', {
+    because: 'the kubelet removes a Pod without finalizers after its grace period',
     within: minutes(8),
     broken: (world) =>
       listObjects(storeOf(world), 'pods')
@@ -160,7 +160,7 @@ export const podProperties: readonly Property[] = [
         })),
   }),
   sometimes('a Pod was deleted while it ran', {
-    because: 'ending well is half of a life cycle',
+    because: 'the search must cover graceful termination',
     of: 'pods',
     seen: ({ after }) => after?.metadata.deletionTimestamp !== undefined && asPod(after)?.status?.phase === 'Running',
   }),

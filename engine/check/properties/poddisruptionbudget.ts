@@ -3,8 +3,8 @@ import type { PodDisruptionBudget } from '../../api/types.generated.ts'
 import { always, type Property } from './property.ts'
 
 export const podDisruptionBudgetProperties: readonly Property[] = [
-  always('a PodDisruptionBudget lets no more Pods go than are there beyond those that must stay', {
-    because: 'whoever drains a node trusts the number and takes that many Pods away',
+  always('disruptionsAllowed of a PodDisruptionBudget never exceeds currentHealthy minus desiredHealthy', {
+    because: 'a node drain evicts that many Pods',
     of: 'poddisruptionbudgets.policy',
     broken: (object) => {
       const {

@@ -26,8 +26,8 @@ function mostAsked(world: World, { metadata, spec, status }: ReplicaSet): number
 }
 
 export const replicaSetProperties: readonly Property[] = [
-  eachStep('a ReplicaSet never has more Pods than it was ever asked for at once, while it can see its own writes', {
-    because: 'a controller that counts what it just made does not make it again',
+  eachStep('a ReplicaSet never has more Pods than its highest desired replica count', {
+    because: 'a controller that reads its own writes does not create duplicates',
     of: 'pods',
     broken: ({ before, after }, world) => {
       const owner =
@@ -41,17 +41,17 @@ export const replicaSetProperties: readonly Property[] = [
         : undefined
     },
   }),
-  always('a ReplicaSet does not count more ready Pods than Pods', {
-    because: 'a rollout that believes such a status takes down what still serves',
+  always('readyReplicas of a ReplicaSet never exceeds replicas', {
+    because: 'a rolling update would scale down Pods that still serve traffic',
     of: 'replicasets.apps',
     broken: (object) => {
       const { status } = object as ReplicaSet
       const [ready, all] = [status?.readyReplicas ?? 0, status?.replicas ?? 0]
-      return ready > all ? `it says ${ready} of ${all} are ready` : undefined
+      return ready > all ? `it reports that ${ready} of ${all} are ready` : undefined
     },
   }),
   always('a ReplicaSet has not observed a generation that does not exist yet', {
-    because: 'observedGeneration tells a reader which wishes the status is about',
+    because: 'observedGeneration identifies the spec that the status describes',
     of: 'replicasets.apps',
     broken: (object) => {
       const { metadata, status } = object as ReplicaSet
@@ -60,16 +60,16 @@ export const replicaSetProperties: readonly Property[] = [
         : undefined
     },
   }),
-  eventually('every ReplicaSet has as many Pods as it wants', {
-    because: 'that is all it is for',
+  eventually('every ReplicaSet has its desired number of Pods', {
+    because: 'once faults stop, the cluster must converge on the desired state',
     within: minutes(8),
     broken: (world) =>
       (listObjects(storeOf(world), 'replicasets.apps') as ReplicaSet[])
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
         .flatMap((replicaSet) => unlikeWanted(world, replicaSet)),
   }),
-  sometimes('a Pod that was lost was made again', {
-    because: 'a search in which nothing is lost tests nothing',
+  sometimes('a lost Pod was replaced', {
+    because: 'the search must cover Pod replacement',
     of: 'pods',
     seen: ({ before, after }, world) => !before && after !== undefined && world.now > minutes(1),
   }),

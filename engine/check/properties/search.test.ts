@@ -58,7 +58,7 @@ function begin(): World {
   return run(applied, applied.now + seconds(30))
 }
 
-const NO_DUPLICATES = 'a ReplicaSet never has more Pods than it was ever asked for'
+const NO_DUPLICATES = 'a ReplicaSet never has more Pods than its highest desired replica count'
 
 const properties = PROPERTIES.filter((property) => sentenceOf(property).startsWith(NO_DUPLICATES))
 
@@ -76,7 +76,7 @@ function searchFrom(world: World) {
   })
 }
 
-test('a controller that forgets its own writes is found, made small, and found again from what was printed', () => {
+test('a controller that ignores its own writes is caught, and the counterexample shrinks and replays', () => {
   broken.forgets = true
   const world = begin()
   const { found } = searchFrom(world)
@@ -93,7 +93,7 @@ test('a controller that forgets its own writes is found, made small, and found a
   expect(again.broken).toEqual(found!.broken)
 })
 
-test('with its own writes in sight it does no such thing', () => {
+test('the correct controller passes', () => {
   broken.forgets = false
   const report = searchFrom(begin())
   expect(report.found && tell(report.found)).toBeUndefined()

@@ -79,8 +79,8 @@ export function play(list: Watchlist, world: World, plan: Plan, calm: readonly F
 
 const CARRIED_OUT = {
   object: 'the engine',
-  sentence: 'every fact that can happen can be carried out',
-  because: 'what may happen is answered; what throws is a mistake in the engine, and here is how to make it',
+  sentence: 'the engine handles every action without throwing',
+  because: 'an exception is a bug in the engine, and this plan reproduces it',
 }
 
 /** What throws is a violation like any other. */

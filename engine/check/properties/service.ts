@@ -13,19 +13,25 @@ const wantBalancers = (world: World): readonly Service[] =>
 
 export const serviceProperties: readonly Property[] = [
   eventually('in a cloud every Service of type LoadBalancer has an address', {
-    because: 'whoever asks for a balancer waits for nothing else',
+    because: 'external clients cannot connect without one',
     within: minutes(10),
     broken: (world) =>
       (world.cloud ? wantBalancers(world) : [])
         .filter(({ status }) => (status?.loadBalancer?.ingress ?? []).length === 0)
-        .map(({ metadata }) => ({ object: `Service ${metadata.namespace}/${metadata.name}`, says: 'it has none' })),
+        .map(({ metadata }) => ({
+          object: `Service ${metadata.namespace}/${metadata.name}`,
+          says: 'it has no external address',
+        })),
   }),
-  eventually('no balancer is left without its Service', {
-    because: 'somebody pays for it',
+  eventually('no load balancer outlives its Service', {
+    because: 'a leaked load balancer costs money',
     within: minutes(10),
     broken: (world) =>
       (world.cloud ? sortedValues(world.cloud.balancers) : [])
         .filter(({ service }) => !getObject(storeOf(world), 'services', service))
-        .map(({ service, address }) => ({ object: `Service ${service}`, says: `it is gone, and ${address} is not` })),
+        .map(({ service, address }) => ({
+          object: `Service ${service}`,
+          says: `it was deleted, but load balancer ${address} still exists`,
+        })),
   }),
 ]

@@ -16,12 +16,12 @@ function unlikeWanted(world: World, set: StatefulSet): readonly Violation[] {
     return []
   const names = pods.map(({ metadata }) => metadata.name).join(', ') || 'none'
   const object = `StatefulSet ${set.metadata.namespace}/${set.metadata.name}`
-  return [{ object, says: `it wants ${wanted} Pods, all that it has are well, and they are ${names}` }]
+  return [{ object, says: `${wanted} replicas are desired and no Pod is unavailable, but its Pods are: ${names}` }]
 }
 
 export const statefulSetProperties: readonly Property[] = [
-  eventually('every StatefulSet whose Pods are well has each of them that it wants, and no other', {
-    because: 'a member of a cluster that is missing, or one too many, can cost it its majority',
+  eventually('every StatefulSet whose Pods are available has exactly its desired ordinals', {
+    because: 'a missing or extra member can cost a clustered application its quorum',
     within: minutes(8),
     broken: (world) =>
       listObjects(storeOf(world), 'statefulsets.apps')

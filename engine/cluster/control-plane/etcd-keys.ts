@@ -77,7 +77,7 @@ export const range: Question = ({ world }, member, body) => {
 }
 
 const NOT_MODELLED = {
-  error: 'kubefold does not model writing under /registry beside the API server: use kubectl',
+  error: 'kubefold does not model direct writes under /registry: use kubectl',
 }
 
 const FULL = { error: NO_SPACE }

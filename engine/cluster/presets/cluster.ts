@@ -114,7 +114,7 @@ function create(world: World, object: Draft, namespace?: string): World {
     userAgent: 'kube-apiserver',
     trusted: true,
   })
-  if (isFailure(response.body)) throw new Error(`the cluster could not be made: ${response.body.message}`)
+  if (isFailure(response.body)) throw new Error(`cluster bootstrap failed: ${response.body.message}`)
   return next
 }
 

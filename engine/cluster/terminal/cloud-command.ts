@@ -9,14 +9,14 @@ import type { CloudDeed } from '../fact.ts'
 import { touch } from '../provider.ts'
 import type { World } from '../world.ts'
 
-const USAGE = `The provider of this cluster's machines. It is made for these lessons: in life it is a web page, or a
+const USAGE = `Manage this cluster's simulated cloud provider. With a real provider, you would use its console or a
 command like aws, az or gcloud.
 
-  cloud                what is rented
-  cloud rent           one more machine, which joins the cluster
-  cloud stop NODE      switch a machine off
-  cloud start NODE     switch it on again
-  cloud delete NODE    give a machine back, with everything on it
+  cloud                list instances, load balancers and routes
+  cloud rent           create an instance, which joins the cluster
+  cloud stop NODE      stop an instance
+  cloud start NODE     start a stopped instance
+  cloud delete NODE    delete an instance and its data
 `
 
 type Row = readonly string[]
@@ -78,12 +78,10 @@ function run(desk: { world: World }, [, what, name = '']: readonly string[]): Fi
   if (what === 'rent') return carryOut(desk, { do: 'rent' }, 'a machine is on its way')
   const deed = Object.hasOwn(DEEDS, what) ? DEEDS[what] : undefined
   if (!deed) return what.endsWith('help') ? { out: USAGE } : { err: USAGE, code: 1 }
-  if (!getSorted(cloud!.machines, name)) return { err: `cloud: no machine is called "${name}"\n`, code: 1 }
+  if (!getSorted(cloud!.machines, name)) return { err: `cloud: instance "${name}" not found\n`, code: 1 }
   return carryOut(desk, { do: deed[0], machine: name }, `${name} ${deed[1]}`)
 }
 
 /** Only where there is one. */
 export const cloudCommand = (desk: { world: World }): Readonly<Record<string, Command>> =>
-  desk.world.cloud
-    ? { cloud: atOnce(({ argv }) => run(desk, argv), "The provider of the cluster's machines: cloud --help") }
-    : {}
+  desk.world.cloud ? { cloud: atOnce(({ argv }) => run(desk, argv), 'Manage the cloud provider: cloud --help') } : {}

@@ -51,7 +51,7 @@ const kustomize = handingOver(
     argv[1] === 'build'
       ? { runs: { argv: ['kubectl', 'kustomize', ...argv.slice(2)] } }
       : { stderr: 'kustomize: kubefold models only `kustomize build`\n', exit: 1 },
-  'Print what a kustomization comes to: kustomize build DIR',
+  'Render a kustomization: kustomize build DIR',
 )
 
 const saying = (about: string, tell: Tell): Command => atOnce(({ argv }) => tell(IDENTITY, argv), about)
@@ -63,19 +63,19 @@ export function ownCommands(
   const own: Record<string, Command> = {
     cfssl,
     cfssljson,
-    clear: atOnce(() => ({ out: CLEAR }), 'Wipe the screen.'),
-    history: atOnce(() => ({ out: historyOf(terminal) }), 'What was typed so far.'),
+    clear: atOnce(() => ({ out: CLEAR }), 'Clear the screen.'),
+    history: atOnce(() => ({ out: historyOf(terminal) }), 'Show the command history.'),
     kustomize,
     openssl,
-    hostname: saying('The name of this computer.', hostname),
-    id: saying('Who you are here.', id),
-    uname: saying('What system this is.', uname),
-    whoami: saying('Who you are here.', whoami),
+    hostname: saying('Print the host name.', hostname),
+    id: saying('Print the user and group IDs.', id),
+    uname: saying('Print system information.', uname),
+    whoami: saying('Print the user name.', whoami),
   }
   return { ...own, help: atOnce(() => ({ out: helpText({ ...others, ...own }) }), 'This list.') }
 }
 
-const ON_NODES = 'This is a matter of the nodes: ssh NODE'
+const ON_NODES = 'Run this on a node: ssh NODE'
 const NO_PACKAGES = 'Nothing can be installed here. `help` lists what there is.'
 const NO_CLUSTERS = 'The cluster is there already: kubectl get nodes'
 

@@ -145,7 +145,7 @@ function hostFor(desk: Desk, terminal: Terminal, tree: FileTree): ShellHost {
     docker: podmanCommand(desk),
     podman: podmanCommand(desk),
     ssh: sshCommand(desk) as Command,
-    tar: { ...tar({ files: () => tree }), about: 'Pack files into one, or unpack it.' },
+    tar: { ...tar({ files: () => tree }), about: 'Create or extract an archive.' },
     helm: helmCommand(send, person),
     kubectl,
     k: kubectl,

@@ -59,7 +59,7 @@ const answer: Command = atOnce(({ argv, files }) => {
 const checks = part<{ readonly kubefold: Command }>('checks')
 
 const kubefold: Command = {
-  about: 'Say what must be true, and let a search try to break it: kubefold check FILE…',
+  about: 'Test expectations under injected faults: kubefold check FILE…',
   run: (state, input, host) => checks().kubefold.run(state, input, host),
 }
 
@@ -67,13 +67,13 @@ export const teachingCommands = (desk: Desk): Readonly<Record<string, Command>> 
   answer,
   kubefold,
   ...cloudCommand(desk),
-  trace: atOnce(({ argv }) => traceFrom(desk.world, argv), 'Follow a request: trace POD HOST:PORT'),
-  weigh: atOnce(({ argv }) => weigh(desk.world, argv), 'See what the scheduler thinks of each node: weigh POD'),
+  trace: atOnce(({ argv }) => traceFrom(desk.world, argv), 'Trace a connection: trace POD HOST:PORT'),
+  weigh: atOnce(({ argv }) => weigh(desk.world, argv), "Show the scheduler's filter results and scores: weigh POD"),
   disconnect: atOnce(
     ({ argv }) => wire(desk, argv, false),
-    'Cut the wires between a machine and others, or all: disconnect NODE [OTHER…]',
+    'Partition a node from other nodes, or from all: disconnect NODE [OTHER…]',
   ),
-  reconnect: atOnce(({ argv }) => wire(desk, argv, true), 'Mend them: reconnect NODE [OTHER…]'),
-  poweroff: atOnce(({ argv }) => power(desk, argv[1], false), 'Take the power from a machine: poweroff NODE'),
-  poweron: atOnce(({ argv }) => power(desk, argv[1], true), 'Give a machine its power back: poweron NODE'),
+  reconnect: atOnce(({ argv }) => wire(desk, argv, true), 'Heal a partition: reconnect NODE [OTHER…]'),
+  poweroff: atOnce(({ argv }) => power(desk, argv[1], false), 'Power off a node: poweroff NODE'),
+  poweron: atOnce(({ argv }) => power(desk, argv[1], true), 'Power on a node: poweron NODE'),
 })

@@ -25,7 +25,7 @@ const told = (service: string): readonly string[] =>
 
 const UPDATE_FAILED = `Error updating load balancer with new hosts [node-1] [node names limited, total number of nodes: 1], error: ${SAYING}`
 
-test('a balancer that cannot be had is asked for again, ever more slowly', () => {
+test('a failed load balancer creation is retried with backoff', () => {
   it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: SAYING } })
   it.run('kubectl create service loadbalancer two --tcp=80')
   it.advance(seconds(18))
@@ -36,7 +36,7 @@ test('a balancer that cannot be had is asked for again, ever more slowly', () =>
   expect(told('two')).toContain('EnsuredLoadBalancer 1 Ensured load balancer')
 })
 
-test('a balancer that cannot be changed stays as it is, and is then asked for as if it were new', () => {
+test('a failed host update is followed by a full ensure of the load balancer', () => {
   it.run('kubectl create service loadbalancer web --tcp=80')
   it.settle()
   it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: SAYING } })
@@ -50,7 +50,7 @@ test('a balancer that cannot be changed stays as it is, and is then asked for as
   ])
 })
 
-test('without a permission the Service waits, and its Events say which', () => {
+test('a missing RBAC permission is reported in the Events of the Service', () => {
   it.run(
     'kubectl patch clusterrole system:cloud-controller-manager --type=json -p \'[{"op":"remove","path":"/rules/4"}]\'',
   )

@@ -34,7 +34,7 @@ const created = (store: Store, plan: readonly Command[]): Store =>
 
 const asked = (plan: readonly Command[]) => plan.flatMap((command) => (command.do === 'ask' ? [command.ask] : []))
 
-test('the status counts the Pods of which the news has come, and nothing else is done until all of it has', () => {
+test('only the status is updated until the informer has observed all created Pods', () => {
   const start = write(write(emptyStore(), 'nodes', 'node', { metadata: { name: 'node' } }), 'daemonsets.apps', KEY, set)
   const before = created(start, look(start))
   const after = created(before, look(before))

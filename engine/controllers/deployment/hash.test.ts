@@ -22,16 +22,16 @@ const template = (image: string) => ({
   },
 })
 
-test('a template hashes to what a real cluster names its ReplicaSet', () => {
+test('the template hash matches a real cluster', () => {
   expect(templateHash(template('app:1'), undefined)).toBe('68b4fdb489')
   expect(templateHash(template('app:2'), undefined)).toBe('7b9f957f94')
 })
 
-test('a collision count gives another hash, the one of a real cluster', () => {
+test('the hash with a collision count matches a real cluster', () => {
   expect(templateHash(template('app:1'), 1)).toBe('7c74d5bb4')
 })
 
-test('quantities, ports by name, pointers and letters beyond ASCII hash as Go prints them', () => {
+test('quantities, named ports, pointers and non-ASCII text hash as in Go', () => {
   const resources = { limits: { cpu: '1500m', memory: '8Gi' }, requests: { cpu: '2' } }
   const readinessProbe = { httpGet: { port: 'http' } }
   const rich = {

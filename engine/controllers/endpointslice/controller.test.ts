@@ -120,7 +120,7 @@ const forgetful = ({ version: _, parts: __, ...view }: View): View => view
 
 const CONTROLLERS: readonly Controller[] = [endpointSliceController, endpointsController]
 
-test('whoever looks only at what has changed says what one says who looks at everything', () => {
+test('an incremental sync returns the same commands as a full sync', () => {
   const rounds = fc.array(fc.record({ deeds: fc.array(deeds, { maxLength: 8 }), refused: fc.nat(9) }), {
     maxLength: 25,
   })

@@ -52,7 +52,7 @@ const numbersIn = (slices: readonly EndpointSlice[]): readonly number[] =>
 
 const sorted = (numbers: readonly number[]): readonly number[] => [...numbers].sort((a, b) => a - b)
 
-test('whatever comes and goes, each endpoint is in one slice, and no slice holds too many', () => {
+test('every endpoint is in exactly one slice, and no slice exceeds the limit', () => {
   const sets = fc.array(fc.uniqueArray(fc.nat(400), { maxLength: 350 }), { minLength: 1, maxLength: 4 })
   fc.assert(
     fc.property(sets, (rounds) => {
@@ -68,7 +68,7 @@ test('whatever comes and goes, each endpoint is in one slice, and no slice holds
   )
 })
 
-test('whoever looks only at what has changed sees the same', () => {
+test('an incremental reconcile matches a full one', () => {
   const sets = fc.array(fc.uniqueArray(fc.nat(300), { maxLength: 250 }), { minLength: 2, maxLength: 5 })
   fc.assert(
     fc.property(sets, (rounds) => {
@@ -86,7 +86,7 @@ test('whoever looks only at what has changed sees the same', () => {
   )
 })
 
-test('a second look changes nothing', () => {
+test('a second reconcile changes nothing', () => {
   const slices = carriedOut([], [1, 2, 3], 0)
   const again = divide(service, 'IPv4', slices, groupsOf([1, 2, 3]), asTheyAre)
   expect(again).toMatchObject({ create: [], update: [], remove: [] })

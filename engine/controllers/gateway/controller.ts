@@ -43,7 +43,7 @@ function acceptClass(view: View, key: Key): readonly Command[] {
   const found = view.get<GatewayClass>(CLASSES, key)
   if (found?.spec.controllerName !== CONTROLLER) return []
   const { parametersRef } = found.spec
-  const refusal = parametersRef && { reason: 'InvalidParameters', message: 'this controller knows no parameters' }
+  const refusal = parametersRef && { reason: 'InvalidParameters', message: 'parametersRef is not supported' }
   const said = [holdsUnless('Accepted', refusal, 'the class is accepted')]
   return tell(CLASSES, found, { conditions: conditionsOf(found, found.status?.conditions, view.now, said) })
 }

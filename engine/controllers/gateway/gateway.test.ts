@@ -17,7 +17,7 @@ const below = (value: string): RouteMatch => ({ path: { type: 'PathPrefix', valu
 
 const prefix = (replacePrefixMatch: string): PathChange => ({ type: 'ReplacePrefixMatch', replacePrefixMatch })
 
-describe('of a path that begins with', () => {
+describe('ReplacePrefixMatch', () => {
   it.each([
     ['/foo', '/xyz', '/foo/bar', '/xyz/bar'],
     ['/foo', '/xyz/', '/foo/bar', '/xyz/bar'],
@@ -28,7 +28,7 @@ describe('of a path that begins with', () => {
     ['/foo', '', '/foo', '/'],
     ['/foo', '/', '/foo/bar?a=/foo', '/bar?a=/foo'],
     ['/', '/v1', '/bar', '/v1/bar'],
-  ])('%s only that becomes "%s": %s is %s', (matched, replaced, path, expected) => {
+  ])('replacing %s with "%s" rewrites %s to %s', (matched, replaced, path, expected) => {
     const filter = { type: 'URLRewrite', urlRewrite: { path: prefix(replaced) } }
     expect(filtered(request(path), below(matched), [filter]).path).toBe(expected)
   })
@@ -52,20 +52,20 @@ describe('a redirect', () => {
   })
 })
 
-describe('a star', () => {
-  it('stands for any number of labels, and not for none', () => {
+describe('a wildcard hostname', () => {
+  it('matches one or more labels', () => {
     const hosts = ['shop.example', 'eu.shop.example', 'a.eu.shop.example', 'eshop.example']
     expect(hosts.filter((host) => covers('*.shop.example', host))).toEqual(['eu.shop.example', 'a.eu.shop.example'])
   })
 
-  it('leaves what both sides mean', () => {
+  it('intersects to the more specific hostname', () => {
     expect(common('*.example', 'shop.example')).toBe('shop.example')
     expect(common('*.eu.example', '*.example')).toBe('*.eu.example')
     expect(common('', 'shop.example')).toBe('shop.example')
     expect(common('shop.example', 'else.example')).toBeUndefined()
   })
 
-  it('says less than a whole name, and more than nothing', () => {
+  it('ranks below an exact hostname and above an empty one', () => {
     const names = ['', '*.example', 'a.b', '*.long.shop.example']
     expect(names.toSorted((a, b) => precisionOf(b) - precisionOf(a))).toEqual([
       'a.b',

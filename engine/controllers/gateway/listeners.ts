@@ -42,7 +42,7 @@ function unresolved(view: View, gateway: Gateway, listener: Listener): Refusal |
   if (others.length > 0)
     return {
       reason: 'InvalidRouteKinds',
-      message: `no routes of the kind ${others.map(({ kind }) => kind).join(', ')}`,
+      message: `unsupported route kind ${others.map(({ kind }) => kind).join(', ')}`,
     }
   if (listener.protocol !== 'HTTPS') return undefined
   const references = listener.tls?.certificateRefs ?? []
@@ -62,7 +62,7 @@ export function faultsOf(view: View, gateway: Gateway, listener: Listener): Faul
   const rival = gateway.spec.listeners.find((one) => one.port === port && isHttp(one) && one.protocol !== protocol)
   const conflicted = rival && {
     reason: 'ProtocolConflict',
-    message: `${rival.name} speaks ${rival.protocol} on port ${port}`,
+    message: `${rival.name} uses ${rival.protocol} on port ${port}`,
   }
   const resolved = unresolved(view, gateway, listener)
   return { ...(conflicted && { conflicted }), ...(resolved && { resolved }) }

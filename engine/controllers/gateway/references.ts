@@ -33,7 +33,7 @@ function isGranted(view: View, from: Gateway | HttpRoute, kind: string, namespac
 function placeOf(view: View, from: Gateway | HttpRoute, wanted: 'Service' | 'Secret', to: Reference): string | Refusal {
   const { group = '', kind = wanted, name, namespace = from.metadata.namespace! } = to
   if (group !== '' || kind !== wanted)
-    return { reason: 'InvalidKind', message: `${group ? `${group}/` : ''}${kind} is no kind that can be used here` }
+    return { reason: 'InvalidKind', message: `${group ? `${group}/` : ''}${kind} is not a supported kind` }
   if (namespace === from.metadata.namespace || isGranted(view, from, kind, namespace, name)) return namespace
   const message = `no ReferenceGrant in ${namespace} lets ${from.kind}s of ${from.metadata.namespace} refer to ${kind} ${name}`
   return { reason: 'RefNotPermitted', message }

@@ -36,7 +36,7 @@ function listenerSaid(faults: Faults, waits: Refusal | undefined): readonly Said
     {
       type: 'Conflicted',
       holds: Boolean(conflicted),
-      ...(conflicted ?? { reason: 'NoConflicts', message: 'no other listener is in its way' }),
+      ...(conflicted ?? { reason: 'NoConflicts', message: 'the listener has no conflicts' }),
     },
     holdsUnless('ResolvedRefs', resolved, 'everything that it refers to was found'),
     holdsUnless('Programmed', isServed(faults) ? waits : invalid, 'the listener is served'),
@@ -59,7 +59,7 @@ function listenerStatus(view: View, gateway: Gateway, listener: Listener, waits:
 /** What keeps a Gateway from being accepted as a whole. */
 function refusalOf({ spec }: Gateway, served: number): Refusal | undefined {
   if (spec.infrastructure?.parametersRef)
-    return { reason: 'InvalidParameters', message: 'this controller knows no parameters' }
+    return { reason: 'InvalidParameters', message: 'parametersRef is not supported' }
   if (spec.tls) return { reason: 'InvalidParameters', message: 'this controller does not support spec.tls' }
   if (spec.addresses?.some(({ value }) => value))
     return { reason: 'UnsupportedAddress', message: 'this controller chooses the addresses itself' }

@@ -70,12 +70,12 @@ describe('a host', () => {
     ['172.18.0.3', '/', 'everybody'],
   ])('%s%s leads to %s', (host, path, service) => expect(leadsTo(hosts, host, path)).toBe(service))
 
-  it('that no rule knows leads nowhere without a default backend', () => {
+  it('without a matching rule or a default backend has no route', () => {
     expect(leadsTo([ingress('one', ['shop.example / Prefix shop'])], 'other.example', '/')).toBeUndefined()
   })
 })
 
-it('between equals the older Ingress wins', () => {
+it('the older Ingress wins a tie', () => {
   const [older, newer] = [
     ingress('z', ['* / Prefix old'], undefined, 1),
     ingress('a', ['* / Prefix new'], undefined, 2),

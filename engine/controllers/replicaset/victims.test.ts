@@ -39,29 +39,29 @@ const NOW = seconds(10_000)
 const first = (pods: readonly Pod[], related: readonly Pod[] = []): string | undefined =>
   chooseVictims(pods, related, 1, NOW, drawing(1))[0]?.metadata.name
 
-test('a Pod without a node goes before one that is not ready, and that before one that is', () => {
+test('unscheduled Pods are deleted first, then unready ones, then ready ones', () => {
   const pods = [pod('ready', { ready: 1 }), pod('unready', {}), pod('unassigned', { node: '' })]
   expect(first(pods)).toBe('unassigned')
   expect(first(pods.slice(0, 2))).toBe('unready')
 })
 
-test('the cheaper goes first, but readiness counts for more than cost', () => {
+test('a lower deletion cost is deleted first, but readiness takes precedence', () => {
   expect(first([pod('dear', { ready: 1, cost: '5' }), pod('cheap', { ready: 1, cost: '-5' })])).toBe('cheap')
   expect(first([pod('ready', { ready: 1, cost: '-100' }), pod('unready', { cost: '100' })])).toBe('unready')
 })
 
-test('under a Deployment, Pods that share a node with more of their kind go first', () => {
+test('Pods on nodes with more related Pods are deleted first', () => {
   const pods = [pod('alone', { node: 'node-2', ready: 9000 }), pod('crowded', { node: 'node-1', ready: 1 })]
   const related = [...pods, pod('neighbour', { node: 'node-1', ready: 1 })]
   expect(first(pods, related)).toBe('crowded')
   expect(first(pods)).toBe('alone')
 })
 
-test('ages differ only when they differ by a power of two', () => {
+test('ages are compared on a logarithmic scale', () => {
   expect(first([pod('a-old', { ready: 1 }), pod('b-young', { ready: 9_990 })])).toBe('b-young')
   expect(first([pod('b', { ready: 2 }), pod('a', { ready: 1 })])).toBe('a')
 })
 
-test('of equals in age the one with more restarts goes first', () => {
+test('among Pods of equal age, the one with more restarts is deleted first', () => {
   expect(first([pod('steady', { ready: 1 }), pod('flapping', { ready: 1, restarts: 3 })])).toBe('flapping')
 })

@@ -217,7 +217,7 @@ function playOut(size: number, plan: readonly Deed[], reborn: Rebirth = (member)
 
 const plans = (size: number) => fc.array(deeds(size), { minLength: 10, maxLength: 60, size: 'max' })
 
-test.each([3, 4, 5])('%i members keep the five promises, and agree again when all is well', (size) => {
+test.each([3, 4, 5])('%i members keep the five safety properties and converge after faults end', (size) => {
   let [elections, committed] = [0, 0]
   fc.assert(
     fc.property(plans(size), (plan) => {
@@ -229,11 +229,11 @@ test.each([3, 4, 5])('%i members keep the five promises, and agree again when al
       for (const name of sortedKeys(play.members)) carryOut(play, { do: 'start', who: name }, (member) => member)
       wait(play, 30_000)
       const leader = sortedValues(play.members).find(({ role }) => role === 'leader')
-      expect(leader, 'somebody leads').toBeDefined()
+      expect(leader, 'a leader exists').toBeDefined()
       for (const name of everyoneIn(leader!.membership))
         expect(getSorted(play.members, name)!.committed).toBe(lastIndex(leader!.log))
       const ticking = upcoming(play.agenda).filter(([, { to }]) => everyoneIn(leader!.membership).includes(to))
-      expect(ticking, 'nobody ticks').toEqual([])
+      expect(ticking, 'no timers remain').toEqual([])
     }),
     { numRuns: 40, seed: 1 },
   )
@@ -246,7 +246,7 @@ const RULE_BREAKERS: readonly (readonly [string, Rebirth])[] = [
   ['loses its log', (member) => ({ ...member, log: newMember('', member.membership).log, committed: 0 })],
 ]
 
-test.each(RULE_BREAKERS)('a member that %s when it starts is found out', (_what, reborn) => {
+test.each(RULE_BREAKERS)('a member that %s on restart is detected', (_what, reborn) => {
   const found = fc.check(
     fc.property(plans(3), (plan) => void playOut(3, plan, reborn)),
     { numRuns: 1000, seed: 1 },

@@ -50,7 +50,7 @@ function printed(template: string): string {
 const LEFT_OUT =
   /uint|\[120 61 49|htpasswd|trunc 3 "äöü"|a1b2C3|range \$a, 5|\{\{ -\.Values|'''|upper"b"|else if \.Values\.b \}\}\{\{ end|fromYaml "a: \{"/
 
-test('templates print what the real program prints, and are refused in its words', () => {
+test('templates produce the same output and errors as Helm', () => {
   const recorded = JSON.parse(readFileSync(join(import.meta.dirname, '../testdata/templates.json'), 'utf8')) as [
     string,
     string,

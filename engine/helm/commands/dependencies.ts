@@ -162,7 +162,7 @@ function build(work: Work): void {
   fetched(work, folder, parts, false)
 }
 
-const SKIP: HelmCommand['flags'] = { 'skip-refresh': { kind: 'bool', help: 'take the list of charts as it is' } }
+const SKIP: HelmCommand['flags'] = { 'skip-refresh': { kind: 'bool', help: 'do not refresh the repository indexes' } }
 
 export const DEPENDENCY_COMMANDS: readonly HelmCommand[] = [
   {

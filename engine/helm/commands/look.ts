@@ -219,7 +219,7 @@ function getMetadata(work: Work): void {
   )
 }
 
-const REVISION = { revision: { kind: 'int', help: 'which revision; the last without it' } } as const
+const REVISION = { revision: { kind: 'int', help: 'the revision; defaults to the latest' } } as const
 
 const getting = (
   name: string,
@@ -256,7 +256,7 @@ const GET: readonly HelmCommand[] = [
   }),
   getting('values', 'download the values file for a named release', getValues, {
     ...OUTPUT_FLAG,
-    all: { kind: 'bool', short: 'a', help: "the chart's own values, too" },
+    all: { kind: 'bool', short: 'a', help: 'include the default values of the chart' },
   }),
 ]
 
@@ -274,16 +274,16 @@ export const LOOK_COMMANDS: readonly HelmCommand[] = [
     flags: {
       ...OUTPUT_FLAG,
       ...Object.fromEntries(STATES.map((name) => [name, state(name)])),
-      'all-namespaces': { kind: 'bool', short: 'A', help: 'of every namespace' },
+      'all-namespaces': { kind: 'bool', short: 'A', help: 'list releases in all namespaces' },
       date: { kind: 'bool', short: 'd', help: 'the oldest first' },
       filter: { kind: 'string', short: 'f', help: 'only names that match this regular expression' },
-      max: { kind: 'int', short: 'm', default: '256', help: 'how many at most' },
+      max: { kind: 'int', short: 'm', default: '256', help: 'the maximum number of releases' },
       'no-headers': { kind: 'bool', help: 'without headings' },
-      offset: { kind: 'int', help: 'how many to leave out' },
-      reverse: { kind: 'bool', short: 'r', help: 'the other way round' },
-      selector: { kind: 'string', short: 'l', help: 'only those whose records have these labels' },
+      offset: { kind: 'int', help: 'the number of releases to skip' },
+      reverse: { kind: 'bool', short: 'r', help: 'reverse the sort order' },
+      selector: { kind: 'string', short: 'l', help: 'filter by a label selector on the release Secrets' },
       short: { kind: 'bool', short: 'q', help: 'names only' },
-      'time-format': { kind: 'string', help: 'how to write the time, in the words of Go' },
+      'time-format': { kind: 'string', help: 'the time format, as a Go layout' },
     },
     run: list,
   },
@@ -301,7 +301,7 @@ export const LOOK_COMMANDS: readonly HelmCommand[] = [
     usage: 'RELEASE_NAME',
     short: 'fetch release history',
     takes: [1, 1],
-    flags: { ...OUTPUT_FLAG, max: { kind: 'int', default: '256', help: 'how many revisions at most' } },
+    flags: { ...OUTPUT_FLAG, max: { kind: 'int', default: '256', help: 'the maximum number of revisions' } },
     run: history,
   },
   {

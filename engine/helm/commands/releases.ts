@@ -395,8 +395,8 @@ const INSTALL_FLAGS: Flags = {
   ...CHANGE_FLAGS,
   ...RENDER_FLAGS,
   ...OUTPUT_FLAG,
-  'generate-name': { kind: 'bool', short: 'g', help: 'make up a name for the release' },
-  replace: { kind: 'bool', help: 'take a name that was used before' },
+  'generate-name': { kind: 'bool', short: 'g', help: 'generate a release name' },
+  replace: { kind: 'bool', help: 'reuse the name of an uninstalled or failed release' },
 }
 
 const HISTORY_FLAG: Flags = {
@@ -423,10 +423,13 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
     flags: {
       ...INSTALL_FLAGS,
       ...HISTORY_FLAG,
-      install: { kind: 'bool', short: 'i', help: 'install it if it is not there' },
-      'reset-values': { kind: 'bool', help: "start from the chart's own values again" },
-      'reset-then-reuse-values': { kind: 'bool', help: "the chart's new values, those of last time, and then yours" },
-      'reuse-values': { kind: 'bool', help: 'keep the values of last time, and add yours' },
+      install: { kind: 'bool', short: 'i', help: 'install the release if it does not exist' },
+      'reset-values': { kind: 'bool', help: 'reset the values to the defaults of the chart' },
+      'reset-then-reuse-values': {
+        kind: 'bool',
+        help: 'start from the new defaults, apply the values of the last release, then the overrides',
+      },
+      'reuse-values': { kind: 'bool', help: 'reuse the values of the last release and merge in the overrides' },
     },
     run: upgrade,
     follow: follow(upgrade),
@@ -449,9 +452,9 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
     flags: {
       ...WAIT_FLAGS,
       cascade: { kind: 'string', default: 'background', help: 'background, foreground or orphan' },
-      'dry-run': { kind: 'bool', help: 'only say what would happen' },
-      'ignore-not-found': { kind: 'bool', help: 'a release that is not there is uninstalled' },
-      'keep-history': { kind: 'bool', help: 'keep the record of its revisions' },
+      'dry-run': { kind: 'bool', help: 'simulate the uninstall' },
+      'ignore-not-found': { kind: 'bool', help: 'treat a missing release as success' },
+      'keep-history': { kind: 'bool', help: 'keep the release history' },
       'no-hooks': { kind: 'bool', help: 'run no hooks' },
     },
     run: uninstall,
@@ -465,7 +468,7 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
     flags: {
       ...WAIT_FLAGS,
       ...OUTPUT_FLAG,
-      logs: { kind: 'bool', help: 'print what the tests have said', notModelled: 'kubectl logs POD prints them' },
+      logs: { kind: 'bool', help: 'print the logs of the test Pods', notModelled: 'kubectl logs POD prints them' },
     },
     run: test,
     follow: follow(),

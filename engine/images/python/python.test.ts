@@ -19,7 +19,7 @@ const PROGRAMS: readonly (readonly [text: string, printed: string, exit: number]
 for (const [text, printed, exit] of PROGRAMS)
   test(`python: ${text.split('\n')[0]}`, () => expect(run(text)).toEqual([printed, { exit }]))
 
-test('a program that sleeps goes on behind that, and prints nothing twice', () => {
+test('a program resumes after a sleep without repeating output', () => {
   const text = 'import time\nfor i in range(2):\n  print(i)\n  time.sleep(1.5)\nprint("end")'
   expect([0, 1, 2].map((sleeps) => run(text, sleeps))).toEqual([
     ['0\n', { sleep: 1500 }],
@@ -28,7 +28,7 @@ test('a program that sleeps goes on behind that, and prints nothing twice', () =
   ])
 })
 
-test('what goes wrong is told in its words', () => {
+test('runtime errors use the messages of CPython', () => {
   expect(run('import os\nos.environ["NONE"]')).toEqual(['', { exit: 1, error: "KeyError: 'NONE'" }])
   expect(run('print(nobody)')).toEqual(['', { exit: 1, error: "NameError: name 'nobody' is not defined" }])
   expect(run('print("%s %s" % "a")')).toEqual([
@@ -39,7 +39,7 @@ test('what goes wrong is told in its words', () => {
 })
 
 test.each(['for x in 5: print(x)', 'print(5[0])', 'print("a".join(5))', 'break'])(
-  'a program that uses a value wrongly ends, and nothing else does: %s',
+  'misusing a value fails the program without throwing: %s',
   (text) => {
     const [printed, rest] = run(text)
     expect([printed, rest]).toEqual(['', { exit: 1, error: expect.stringMatching(/Error: /) }])

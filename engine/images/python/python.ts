@@ -20,7 +20,7 @@ interface Given {
 function givenTo({ argv, files, hasInput, workingDirectory }: ProgramHost): Given | string {
   const at = argv.findIndex((word, i) => i > 0 && (word === '-c' || !word.startsWith('-')))
   if (at < 0 && !hasInput) return { text: '', argv: [''] }
-  if (at < 0) return 'python3: kubefold wants the program with `-c` or in a file\n'
+  if (at < 0) return 'python3: kubefold has no REPL; pass the program with `-c` or in a file\n'
   if (argv[at] === '-c') return { text: argv[at + 1] ?? '', argv: ['-c', ...argv.slice(at + 2)] }
   const name = argv[at]!
   const path = name.startsWith('/') ? name : `${workingDirectory}/${name}`
@@ -35,7 +35,7 @@ function understood(text: string): Block | string {
   } catch (thrown) {
     const { line } = thrown as Partial<NotUnderstood>
     if (line === undefined) throw thrown
-    return `python3: kubefold does not understand: ${line}\n`
+    return `python3: kubefold does not support this syntax: ${line}\n`
   }
 }
 

@@ -137,7 +137,7 @@ function call(run: Run, { of, words, named }: Extract<Expression, { is: 'call' }
   if (known)
     return known(run, given, Object.fromEntries(Object.entries(named).map(([name, one]) => [name, valueOf(run, one)])))
   const method = of.is === 'attribute' ? METHODS[of.name] : undefined
-  if (of.is !== 'attribute' || !method) return fail(`NameError: kubefold does not know '${pathOf(of)}'`)
+  if (of.is !== 'attribute' || !method) return fail(`NameError: kubefold does not support '${pathOf(of)}'`)
   return method(String(valueOf(run, of.of)), given)
 }
 
@@ -183,7 +183,7 @@ function valueOf(run: Run, expression: Expression): Value {
     case 'call':
       return call(run, expression)
     case 'attribute':
-      return fail(`AttributeError: kubefold does not know '${pathOf(expression)}'`)
+      return fail(`AttributeError: kubefold does not support '${pathOf(expression)}'`)
   }
 }
 
@@ -199,7 +199,7 @@ function round(run: Run, body: Block): boolean {
 }
 
 function doOne(run: Run, statement: Statement): void {
-  if (run.steps++ > MOST_STEPS) fail('kubefold does not let a program compute for so long')
+  if (run.steps++ > MOST_STEPS) fail('kubefold stopped the program: step limit exceeded')
   switch (statement.is) {
     case 'do':
       return void valueOf(run, statement.what)

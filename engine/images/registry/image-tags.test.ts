@@ -16,7 +16,7 @@ test.each([
   ['16.3', postgres, '16.3'],
   ['22.04', ubuntu, '22.04'],
   ['jammy', ubuntu, '26.10'],
-])('%s is a tag', (tag, versions, version, isAlpine = false) => {
+])('%s is an existing tag', (tag, versions, version, isAlpine = false) => {
   expect(readTag(tag, versions)).toEqual({ version, isAlpine })
 })
 
@@ -28,11 +28,11 @@ test.each([
   ['latestt', nginx],
   ['1.27-alpin', nginx],
   ['22', ubuntu],
-])('%s is none', (tag, versions) => {
+])('%s is not an existing tag', (tag, versions) => {
   expect(readTag(tag, versions)).toBeUndefined()
 })
 
-test('every tag that is listed is one', () => {
+test('every listed tag resolves', () => {
   const lost = Object.values(OFFICIAL_VERSIONS).flatMap((versions) =>
     plainTags(versions).filter((tag) => !readTag(tag, versions)),
   )
@@ -46,13 +46,13 @@ const fetched = (name: string) => {
   return fetchImage(reference, [], undefined, '10.96.0.10')
 }
 
-test('an image is found by its digest, too', () => {
+test('an image can be pulled by digest', () => {
   const found = fetched('nginx:1.19.8')
   const digest = 'image' in found ? found.image.digest : ''
   expect(fetched(`nginx@${digest}`)).toEqual(found)
 })
 
-test('a tag that never was is not found, and neither is a repository', () => {
+test('pulling an unknown tag or repository fails', () => {
   expect(fetched('nginx:1.91')).toEqual({ problem: expect.stringContaining('docker.io/library/nginx:1.91: not found') })
   expect(fetched('ngnix')).toEqual({ problem: expect.stringContaining('repository does not exist') })
 })

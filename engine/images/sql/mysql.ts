@@ -38,7 +38,8 @@ const WORDS: Readonly<Record<Problem['what'], (name: string, database: string) =
   'wrong count': () => "1136 (21S01)|Column count doesn't match value count at row 1",
   'read only': () =>
     '1290 (HY000)|The MySQL server is running with the --super-read-only option so it cannot execute this statement',
-  'not understood': () => '1064 (42000)|You have an error in your SQL syntax, or it is more than kubefold models',
+  'not understood': () =>
+    '1064 (42000)|You have an error in your SQL syntax, or kubefold does not support this statement',
 }
 
 const rowsOf = (count: number): string => `${count} ${count === 1 ? 'row' : 'rows'}`

@@ -35,7 +35,7 @@ const WORDS: Readonly<Record<Problem['what'], (name: string) => string>> = {
   'unknown column': (name) => `column "${name}" does not exist`,
   'wrong count': () => 'INSERT has more expressions than target columns',
   'read only': () => 'cannot execute this statement in a read-only transaction',
-  'not understood': () => 'syntax error, or more than kubefold models',
+  'not understood': () => 'syntax error, or kubefold does not support this statement',
 }
 
 const rowsOf = (count: number): string => `(${count} ${count === 1 ? 'row' : 'rows'})`

@@ -21,10 +21,10 @@ const fields = (problems: readonly { readonly field: string }[]): readonly strin
 const one = { name: 'gpu', exactly: { deviceClassName: 'big', allocationMode: 'ExactCount', count: 1 } } as const
 
 test.each<[string, DeviceClaim, readonly string[]]>([
-  ['a request says what it wants in one way', { requests: [{ name: 'gpu' }] }, ['spec.devices.requests[0]']],
+  ['a request needs exactly or firstAvailable', { requests: [{ name: 'gpu' }] }, ['spec.devices.requests[0]']],
   ['no two requests share a name', { requests: [one, one] }, ['spec.devices.requests[1]']],
   [
-    'constraints speak of requests that are there',
+    'constraints must refer to existing requests',
     { requests: [one], constraints: [{ requests: ['gpu', 'nic'], matchAttribute: 'a.example.com/numa' }] },
     ['spec.devices.constraints[0].requests[1]'],
   ],
@@ -34,7 +34,7 @@ test.each<[string, DeviceClaim, readonly string[]]>([
     ['spec.devices.constraints[0].matchAttribute'],
   ],
   [
-    'a driver is told an object',
+    'opaque parameters must be an object',
     { requests: [one], config: [{ opaque: { driver: 'gpu.example.com', parameters: [1] } }] },
     ['spec.devices.config[0].opaque.parameters'],
   ],
@@ -42,7 +42,7 @@ test.each<[string, DeviceClaim, readonly string[]]>([
   expect(fields(validateClaim(claim(devices)))).toEqual(expected)
 })
 
-test('what a claim asks for stays, and reservations need an allocation', () => {
+test('the spec is immutable, and reservations need an allocation', () => {
   const old = claim({ requests: [one] })
   expect(fields(validateClaimUpdate(claim({}), old, ''))).toEqual(['spec'])
   const reserved = { ...old, status: { reservedFor: [{ resource: 'pods', name: 'p', uid: 'u' }] } }
@@ -50,15 +50,15 @@ test('what a claim asks for stays, and reservations need an allocation', () => {
 })
 
 test.each<[string, Partial<ResourceSliceSpec>, readonly string[]]>([
-  ['devices are somewhere', {}, ['spec']],
-  ['devices are in one place', { nodeName: 'n', allNodes: true }, ['spec']],
+  ['a node selection is required', {}, ['spec']],
+  ['only one node selection is allowed', { nodeName: 'n', allNodes: true }, ['spec']],
   [
     'an attribute has one value',
     { nodeName: 'n', devices: [{ name: 'd', attributes: { model: { string: 'a', int: 1 } } }] },
     ['spec.devices[0].attributes[model]'],
   ],
   [
-    'each device has its own place only where the slice says so',
+    'a device can select nodes only with perDeviceNodeSelection',
     { nodeName: 'n', devices: [{ name: 'd', nodeName: 'm' }] },
     ['spec.devices[0]'],
   ],
@@ -66,7 +66,7 @@ test.each<[string, Partial<ResourceSliceSpec>, readonly string[]]>([
   expect(fields(validateSlice(slice(spec)))).toEqual(expected)
 })
 
-test('a slice stays with its driver and its node', () => {
+test('driver and nodeName are immutable', () => {
   const old = slice({ nodeName: 'n' })
   const moved = slice({ nodeName: 'm', driver: 'other.example.com' })
   expect(fields(validateSliceUpdate(moved, old))).toEqual(['spec.driver', 'spec.nodeName'])

@@ -9,7 +9,7 @@ const said = (problems: readonly Problem[]) =>
   problems.map(({ field, message }) => `${field}: ${message.replace(/^(Invalid value: .*|Too long): /, '')}`)
 const metadata = { name: 'one.example.com' } as const
 
-test('a driver asks for tokens that live between ten minutes and 2^32 seconds', () => {
+test('a token request must expire in between ten minutes and 2^32 seconds', () => {
   const asking = (expirationSeconds: number) =>
     said(validateDriver({ metadata, spec: { tokenRequests: [{ audience: '', expirationSeconds }] } } as never))
   expect(asking(600)).toEqual([])
@@ -21,7 +21,7 @@ test('a driver asks for tokens that live between ten minutes and 2^32 seconds', 
   ])
 })
 
-test('of a driver on a node only the number of volumes changes', () => {
+test('only allocatable is mutable in a CSINode driver', () => {
   const node = (nodeID: string, count: number): CSINode =>
     ({ metadata, spec: { drivers: [{ name: 'd.example.com', nodeID, allocatable: { count } }] } }) as never
   expect(validateNodeDriversUpdate(node('n', 6), node('n', 5))).toEqual([])
@@ -31,7 +31,7 @@ test('of a driver on a node only the number of volumes changes', () => {
   )
 })
 
-test('what went wrong with an attachment is told shortly, with a code of the driver', () => {
+test('an attach error has a bounded message and error code', () => {
   const failed = (message: string, errorCode: number): VolumeAttachment =>
     ({ metadata, spec: {}, status: { attached: false, attachError: { message, errorCode } } }) as never
   const old = failed('', 0)
@@ -42,7 +42,7 @@ test('what went wrong with an attachment is told shortly, with a code of the dri
   ])
 })
 
-test('room may not be negative, the largest volume is whatever the driver says', () => {
+test('capacity must not be negative, and maximumVolumeSize is not validated', () => {
   const room = { metadata, storageClassName: 'fast', capacity: '-1', maximumVolumeSize: '-1' }
   expect(said(validateCapacity(room as never))).toEqual(['capacity: must be greater than or equal to 0'])
 })

@@ -57,7 +57,7 @@ const whoami: Command = {
   name: 'whoami',
   usage: '',
   short: 'Experimental: Check self subject attributes',
-  help: 'Show under which name, and in which groups, the server knows you.',
+  help: 'Show the user name and groups that the API server authenticates you as.',
   examples: ['kubectl auth whoami'],
   flags: PRINT_FLAGS,
   run: runWhoami,
@@ -269,10 +269,10 @@ const canI: Command = {
   ],
   flags: {
     ...ALL_NAMESPACES_FLAG,
-    list: { kind: 'bool', help: 'List all that is allowed.' },
-    'no-headers': { kind: 'bool', help: 'Leave out the line of headers.' },
-    quiet: { kind: 'bool', short: 'q', help: 'Say nothing; the exit code is the answer.' },
-    subresource: { kind: 'string', help: 'A part of the resource: log, scale.' },
+    list: { kind: 'bool', help: 'List all allowed actions.' },
+    'no-headers': { kind: 'bool', help: 'Omit the header row.' },
+    quiet: { kind: 'bool', short: 'q', help: 'Print nothing; only set the exit code.' },
+    subresource: { kind: 'string', help: 'A subresource, such as log or scale.' },
   },
   run: runCanI,
 }

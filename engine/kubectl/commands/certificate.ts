@@ -77,7 +77,7 @@ const commandFor = (decision: Decision, short: string): Command => ({
   flags: {
     ...PRINT_FLAGS,
     ...FILENAME_FLAGS('Files that name the requests.'),
-    force: { kind: 'bool', help: 'Even if it was decided before.' },
+    force: { kind: 'bool', help: 'Update the CSR even if it already has the condition.' },
   },
   run: (invocation) => run(invocation, decision),
 })

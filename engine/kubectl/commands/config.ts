@@ -18,7 +18,7 @@ export const configCommand: Command = {
   usage: 'SUBCOMMAND',
   short: 'Modify kubeconfig files',
   group: 'Other Commands',
-  help: 'Show and change which clusters kubectl knows, as whom it goes there, and which context is the present one.',
+  help: 'View and edit the clusters, users and contexts in a kubeconfig, and select the current context.',
   flags: {},
   commands: [
     currentContext,

@@ -157,7 +157,7 @@ export const cpCommand: Command = {
   flags: {
     container: { kind: 'string', short: 'c', help: 'The container; the first one when absent.' },
     'no-preserve': { kind: 'bool', help: 'Do not keep owners and modes.' },
-    retries: { kind: 'int', help: 'How often to try again; negative for ever.' },
+    retries: { kind: 'int', help: 'The number of retries; negative means unlimited.' },
   },
   run,
   complete,

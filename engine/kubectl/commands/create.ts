@@ -102,7 +102,7 @@ export const createCommand: Command = {
     ...SAVE_CONFIG_FLAG,
     selector: { kind: 'string', short: 'l', help: 'Only objects with these labels.' },
     ...VALIDATE_FLAG,
-    'windows-line-endings': { kind: 'bool', help: 'End lines as Windows does, with --edit.' },
+    'windows-line-endings': { kind: 'bool', help: 'Use CRLF line endings with --edit.' },
   },
   commands: [
     createClusterRole,

@@ -131,7 +131,7 @@ export const describeCommand: Command = {
   usage: '(-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME)',
   short: 'Show details of a specific resource or group of resources',
   group: 'Troubleshooting and Debugging Commands',
-  help: 'Print what an object is, how it is doing, and what has lately happened to it.',
+  help: 'Print the configuration, status and recent Events of an object.',
   examples: ['kubectl describe node node-1', 'kubectl describe pod/web', 'kubectl describe pods -l app=web'],
   flags: {
     ...ALL_NAMESPACES_FLAG,

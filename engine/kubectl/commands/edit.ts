@@ -174,7 +174,7 @@ export const editCommand: Command = {
     ...SAVE_CONFIG_FLAG,
     ...SUBRESOURCE_FLAG,
     ...VALIDATE_FLAG,
-    'windows-line-endings': { kind: 'bool', help: 'End lines as Windows does.' },
+    'windows-line-endings': { kind: 'bool', help: 'Use CRLF line endings.' },
   },
   run,
   follow,

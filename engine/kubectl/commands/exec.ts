@@ -61,7 +61,7 @@ export const execCommand = awaitingPods({
   usage: '(POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...]',
   short: 'Execute a command in a container',
   group: 'Troubleshooting and Debugging Commands',
-  help: 'Run a command in a container that runs already.',
+  help: 'Run a command in a running container.',
   examples: ['kubectl exec web -- date', 'kubectl exec -it web -- sh'],
   flags: {
     container: { kind: 'string', short: 'c', help: 'The container; the first one when absent.' },

@@ -148,12 +148,17 @@ export const explainCommand: Command = {
   usage: 'TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group] [-o|--output=plaintext|plaintext-openapiv2]',
   short: 'Get documentation for a resource',
   group: 'Basic Commands (Intermediate)',
-  help: 'Say what a kind is for and which fields it has. A path of names, such as pods.spec.containers, leads to one field.',
+  help: 'Describe a resource and its fields. Use a path such as pods.spec.containers to describe one field.',
   examples: ['kubectl explain pods.spec.containers', 'kubectl explain deployment.spec --recursive'],
   flags: {
     'api-version': { kind: 'string', help: 'The version of the API to explain.' },
-    output: { kind: 'string', short: 'o', default: 'plaintext', help: 'How to print: plaintext, plaintext-openapiv2.' },
-    recursive: { kind: 'bool', short: 'R', help: 'With all fields below, without what they are for.' },
+    output: {
+      kind: 'string',
+      short: 'o',
+      default: 'plaintext',
+      help: 'Output format: plaintext, plaintext-openapiv2.',
+    },
+    recursive: { kind: 'bool', short: 'R', help: 'List all nested fields, without descriptions.' },
   },
   run,
 }

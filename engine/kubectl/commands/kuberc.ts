@@ -109,7 +109,7 @@ const viewCommand: Command = {
   flags: {
     ...PRINT_FLAGS,
     ...FILE,
-    output: { kind: 'string', short: 'o', default: 'yaml', help: 'How to print.' },
+    output: { kind: 'string', short: 'o', default: 'yaml', help: 'Output format.' },
   },
   run: view,
 }
@@ -120,14 +120,14 @@ const setCommand: Command = {
   short: 'Set values in the kuberc configuration',
   flags: {
     'allowlist-entry': { kind: 'stringArray', help: 'Programs that may fetch credentials.' },
-    appendarg: { kind: 'stringArray', help: 'Arguments put at the end.' },
-    command: { kind: 'string', help: 'The command that is meant.' },
+    appendarg: { kind: 'stringArray', help: 'Arguments to append.' },
+    command: { kind: 'string', help: 'The command to configure.' },
     ...FILE,
     name: { kind: 'string', help: 'The name of an alias.' },
     option: { kind: 'stringArray', help: 'A flag with its value.' },
-    overwrite: { kind: 'bool', help: 'Even if it is set already.' },
+    overwrite: { kind: 'bool', help: 'Replace an existing entry.' },
     policy: { kind: 'string', help: 'Which programs may fetch credentials.' },
-    prependarg: { kind: 'stringArray', help: 'Arguments put in front.' },
+    prependarg: { kind: 'stringArray', help: 'Arguments to prepend.' },
     section: { kind: 'string', required: true, help: 'defaults or aliases.' },
   },
   run: set,

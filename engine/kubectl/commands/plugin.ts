@@ -38,7 +38,7 @@ const list: Command = {
   usage: '[flags]',
   short: "List all visible plugin executables on a user's PATH",
   examples: ['kubectl plugin list', 'kubectl plugin list --name-only'],
-  flags: { 'name-only': { kind: 'bool', help: 'Leave out where they are.' } },
+  flags: { 'name-only': { kind: 'bool', help: 'Print only the names, without paths.' } },
   run,
 }
 

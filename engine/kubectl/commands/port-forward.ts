@@ -153,7 +153,7 @@ export const portForwardCommand = awaitingPods({
   usage: 'TYPE/NAME [options] [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N]',
   short: 'Forward one or more local ports to a pod',
   group: 'Troubleshooting and Debugging Commands',
-  help: 'Let ports of this computer lead into a Pod, until ctrl-C. With & behind it, the terminal stays free for curl localhost:PORT.',
+  help: 'Forward local ports to a Pod until you press Ctrl-C. Append & to run it in the background, then use curl localhost:PORT.',
   examples: ['kubectl port-forward pod/web 8080:80 &', 'kubectl port-forward service/web 8080:80 &'],
   flags: {
     address: { kind: 'stringSlice', default: '[localhost]', help: 'The addresses to listen on.' },

@@ -18,7 +18,7 @@ import { say } from '../session.ts'
 export interface ApiPort {
   readonly local: number
   readonly credentials: Credentials
-  /** Where the API begins. */
+  /** The path prefix of the proxied API. */
   readonly prefix: string
   readonly hosts: readonly string[]
   readonly paths: readonly string[]
@@ -81,30 +81,30 @@ export const proxyCommand: Command = {
   usage: '[--port=PORT] [--www=static-dir] [--www-prefix=prefix] [--api-prefix=prefix]',
   short: 'Run a proxy to the Kubernetes API server',
   group: 'Troubleshooting and Debugging Commands',
-  help: 'Let a port of this computer lead to the API server, until ctrl-C. Whoever asks there needs no certificate and no token: he speaks as you.',
+  help: 'Serve the Kubernetes API on a local port until you press Ctrl-C. Requests to that port are authenticated with your credentials.',
   examples: ['kubectl proxy &', 'curl localhost:8001/api/v1/namespaces/default/pods'],
   flags: {
     'accept-hosts': {
       kind: 'string',
       default: '^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$',
-      help: 'Hosts that may ask.',
+      help: 'Regular expressions for the hosts to accept.',
     },
-    'accept-paths': { kind: 'string', default: '^.*', help: 'Paths that may be asked for.' },
+    'accept-paths': { kind: 'string', default: '^.*', help: 'Regular expressions for the paths to accept.' },
     address: { kind: 'string', default: '127.0.0.1', help: 'The address to listen on.' },
-    'api-prefix': { kind: 'string', default: '/', help: 'Where the API begins.' },
+    'api-prefix': { kind: 'string', default: '/', help: 'The path prefix of the proxied API.' },
     'append-server-path': { kind: 'bool', help: "Put the server's own path in front." },
-    'disable-filter': { kind: 'bool', help: 'Let everything through.' },
+    'disable-filter': { kind: 'bool', help: 'Disable request filtering.' },
     keepalive: { kind: 'duration', help: 'How long a connection is kept.' },
     port: { kind: 'int', short: 'p', default: '8001', help: 'The port to listen on; 0 for any.' },
-    'reject-methods': { kind: 'string', default: '^$', help: 'Methods that are turned away.' },
+    'reject-methods': { kind: 'string', default: '^$', help: 'Regular expressions for the HTTP methods to reject.' },
     'reject-paths': {
       kind: 'string',
       default: '^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach',
-      help: 'Paths that are turned away.',
+      help: 'Regular expressions for the paths to reject.',
     },
     'unix-socket': { kind: 'string', short: 'u', help: 'A socket to listen on.' },
     www: { kind: 'string', short: 'w', help: 'A directory of files to serve.' },
-    'www-prefix': { kind: 'string', short: 'P', default: '/static/', help: 'Where those files are.' },
+    'www-prefix': { kind: 'string', short: 'P', default: '/static/', help: 'The path prefix of the static files.' },
   },
   run,
   follow: (_invocation, progress) => stay(progress),

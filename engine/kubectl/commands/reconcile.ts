@@ -282,8 +282,8 @@ export const reconcileCommand: Command = {
     ...PRINT_FLAGS,
     ...DRY_RUN_FLAG,
     ...FILENAME_FLAGS('The files with roles and bindings.'),
-    [REMOVING.rules]: { kind: 'bool', help: 'Remove what the file does not grant.' },
-    [REMOVING.subjects]: { kind: 'bool', help: 'Remove whom the file does not bind.' },
+    [REMOVING.rules]: { kind: 'bool', help: 'Remove permissions that are not in the manifest.' },
+    [REMOVING.subjects]: { kind: 'bool', help: 'Remove subjects that are not in the manifest.' },
   },
   run,
 }

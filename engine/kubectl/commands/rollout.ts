@@ -10,7 +10,7 @@ export const rolloutCommand: Command = {
   usage: 'SUBCOMMAND',
   short: 'Manage the rollout of a resource',
   group: 'Deploy Commands',
-  help: 'See how a new version of a Deployment, DaemonSet or StatefulSet comes along, stop it, or take it back.',
+  help: 'Watch, pause, restart or roll back the rollout of a Deployment, DaemonSet or StatefulSet.',
   examples: ['kubectl rollout undo deployment/web', 'kubectl rollout status deployment/web'],
   flags: {},
   commands: [rolloutHistory, rolloutPause, rolloutResume, rolloutUndo, rolloutStatus, rolloutRestart],

@@ -195,9 +195,9 @@ function attachmentTo({ args, flags, session }: Invocation): Attachment {
 /** How --rm deletes. Upstream has all of delete's flags here, most of them without a use. */
 const DELETE_FLAGS: Flags = {
   cascade: { kind: 'string', default: 'background', alone: 'background', help: 'What --rm does with dependents.' },
-  ...FILENAME_FLAGS('Without a use here.'),
-  force: { kind: 'bool', help: 'With --rm, take the Pod away at once.' },
-  'grace-period': { kind: 'int', default: '-1', help: 'With --rm, seconds given to end.' },
+  ...FILENAME_FLAGS('Has no effect on this command.'),
+  force: { kind: 'bool', help: 'With --rm, delete the Pod immediately.' },
+  'grace-period': { kind: 'int', default: '-1', help: 'With --rm, the termination grace period in seconds.' },
   timeout: { kind: 'duration', default: '0s', help: 'With --rm, how long to wait.' },
   wait: { kind: 'bool', help: 'With --rm, wait until it is gone.' },
 }
@@ -224,11 +224,11 @@ export const runCommand: Command = {
     labels: { kind: 'string', short: 'l', help: 'Labels, separated by commas.' },
     'leave-stdin-open': { kind: 'bool', help: 'Leave standard input open when the first attachment ends.' },
     'override-type': { kind: 'string', default: 'merge', help: 'How to apply --overrides: json, merge or strategic.' },
-    overrides: { kind: 'string', help: 'JSON with which to change the object that is made.' },
+    overrides: { kind: 'string', help: 'A JSON patch for the generated object.' },
     'pod-running-timeout': { kind: 'duration', default: '1m0s', help: 'How long to wait for the Pod to run.' },
     port: { kind: 'string', help: 'The port that the container serves.' },
     privileged: { kind: 'bool', help: 'Run the container privileged.' },
-    quiet: { kind: 'bool', short: 'q', help: 'Say nothing of starting and deleting.' },
+    quiet: { kind: 'bool', short: 'q', help: 'Suppress informational messages.' },
     ...RECORD_FLAG,
     restart: { kind: 'string', default: 'Always', help: "The Pod's restart policy: Always, OnFailure or Never." },
     rm: { kind: 'bool', help: 'Delete the Pod when the attachment ends.' },

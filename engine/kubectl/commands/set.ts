@@ -12,7 +12,7 @@ export const setCommand: Command = {
   usage: 'SUBCOMMAND',
   short: 'Set specific features on objects',
   group: 'Basic Commands (Beginner)',
-  help: 'Change images, environment variables, resources and the like of objects that are there already.',
+  help: 'Update images, environment variables, resources and other fields of existing objects.',
   flags: {},
   commands: [setImage, setResources, setSelector, setSubject, setServiceAccount, setEnv],
 }

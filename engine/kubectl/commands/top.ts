@@ -233,11 +233,11 @@ const runTop =
     problemWith(invocation, usage, selectors) ?? hasMetrics(invocation) ?? show(invocation)
 
 const TOP_FLAGS: Flags = {
-  'no-headers': { kind: 'bool', help: 'Leave out the line of headers.' },
+  'no-headers': { kind: 'bool', help: 'Omit the header row.' },
   ...SELECTOR_FLAG,
   'show-swap': { kind: 'bool', help: 'Show swap as well.' },
   'sort-by': { kind: 'string', help: "The order: 'cpu' or 'memory'." },
-  'use-protocol-buffers': { kind: 'bool', default: 'true', help: 'How to ask the Metrics API.' },
+  'use-protocol-buffers': { kind: 'bool', default: 'true', help: 'Use protobuf for Metrics API requests.' },
 }
 
 const topNode: Command = {

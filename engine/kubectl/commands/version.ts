@@ -48,7 +48,7 @@ export const versionCommand: Command = {
   short: 'Print the client and server version information',
   examples: ['kubectl version', 'kubectl version --client'],
   flags: {
-    client: { kind: 'bool', help: 'Only the version of kubectl, and ask no server.' },
+    client: { kind: 'bool', help: 'Print only the client version, without contacting the server.' },
     output: { kind: 'string', short: 'o', help: "Print as 'yaml' or 'json'." },
   },
   run,

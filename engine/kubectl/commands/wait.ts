@@ -309,7 +309,7 @@ export const waitCommand: Command = {
     "([-f FILENAME] | resource.group/resource.name | resource.group [(-l label | --all)]) [--for=create|--for=delete|--for condition=available|--for=jsonpath='{}'[=value]]",
   short: 'Wait for a specific condition on one or many resources',
   group: 'Advanced Commands',
-  help: 'Wait until a condition of an object is true, a field has a value, or the object is there or gone.',
+  help: 'Wait until a condition of an object is true, a field has a value, or the object is created or deleted.',
   examples: [
     'kubectl wait --for=condition=Ready pod/web',
     "kubectl wait --for=jsonpath='{.status.phase}'=Running pod/web",
@@ -331,7 +331,7 @@ export const waitCommand: Command = {
     timeout: {
       kind: 'duration',
       default: '30s',
-      help: 'How long to wait. Zero looks once; a negative time is a week.',
+      help: 'How long to wait. Zero checks once; a negative time is a week.',
     },
   },
   run,

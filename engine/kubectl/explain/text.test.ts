@@ -31,7 +31,7 @@ const document = {
 
 const tree: Schema = { document, at: document.components.schemas['com.example.Tree'] }
 
-test('a field says its type, its values and what it is for', () => {
+test('prints the type, enum values and description of each field', () => {
   expect(schemaText(tree, false)).toBe(`DESCRIPTION:
     A tree in a garden.
     
@@ -47,7 +47,7 @@ FIELDS:
 `)
 })
 
-test('types inside themselves are opened once', () => {
+test('expands a recursive type only once', () => {
   const branches = fieldNamed(tree, 'branches')!
   expect(headingText('branches', branches) + schemaText(branches, true)).toBe(`FIELD: branches <[]Branch>
 

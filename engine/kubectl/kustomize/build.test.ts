@@ -33,7 +33,7 @@ function build(files: Readonly<Record<string, string>>, send = NOBODY): { readon
   return kubectl(['kustomize'], client)
 }
 
-test('whoever mounts a generated ConfigMap follows its name, and a patch may use the first one', () => {
+test('updates references to a generated ConfigMap, and patches match the original name', () => {
   const { out } = build({
     '/base/kustomization.yaml': 'resources: [pod.yaml]\nconfigMapGenerator: [{name: notes, literals: [a=b]}]',
     '/base/pod.yaml':
@@ -61,9 +61,9 @@ spec:
 `)
 })
 
-test('what is not modelled is refused by name', () => {
+test('rejects an unsupported git URL with a clear error', () => {
   expect(build({ '/work/kustomization.yaml': 'resources: [git@example.com:a/b]' }).err).toContain(
-    'git are not modelled',
+    'over SSH are not modelled',
   )
 })
 
@@ -88,7 +88,7 @@ test('transformers, generators, validators, replacements and settings work as th
   }
 })
 
-test('directories of a repository are read where GitHub shows their files, each file once', () => {
+test('loads a remote base from raw.githubusercontent.com, fetching each file once', () => {
   const raw = 'https://raw.githubusercontent.com/shop/manifests/v2'
   const pages: Record<string, string> = {
     [`${raw}/overlays/two/kustomization.yaml`]: 'resources: [../../base]\nnamePrefix: two-\n',

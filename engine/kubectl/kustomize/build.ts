@@ -147,7 +147,7 @@ function joined(all: Gathered, below: Gathered): Gathered | Refusal {
 function withResource(place: Place, all: Gathered, path: string): Gathered | Refusal {
   const isElsewhere = isRepository(path)
   if (!isElsewhere && /^(git@|ssh:)/.test(path))
-    return refuse(`accumulating resources from '${path}': repositories of git are not modelled`)
+    return refuse(`accumulating resources from '${path}': git repositories over SSH are not modelled`)
   if (isElsewhere || listFiles(place.session.client, joinPath(place.directory, path)) !== undefined) {
     const below = isElsewhere ? gatherRepository(place, path) : gatherBelow(place, path, all)
     return isRefusal(below) ? below : joined(all, below)

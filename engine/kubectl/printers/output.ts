@@ -49,7 +49,7 @@ export const PRINT_FLAGS: Flags = {
     default: 'true',
     help: 'Print nothing for fields and keys that a template names and an object lacks. For go-template and jsonpath.',
   },
-  output: { kind: 'string', short: 'o', help: `How to print: ${LISTED}.` },
+  output: { kind: 'string', short: 'o', help: `Output format: ${LISTED}.` },
   'show-managed-fields': { kind: 'bool', help: 'Keep metadata.managedFields in JSON and YAML.' },
   template: { kind: 'string', help: 'A template, or the path of one, for -o=go-template and -o=go-template-file.' },
 }
@@ -233,7 +233,7 @@ export const DRY_RUN_FLAG: Flags = {
     kind: 'string',
     default: 'none',
     alone: 'unchanged',
-    help: 'Must be "none", "server", or "client". Client: only print the object. Server: send it without keeping it.',
+    help: 'Must be "none", "server", or "client". Client: only print the object. Server: submit the request without persisting it.',
   },
 }
 

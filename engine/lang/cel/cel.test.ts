@@ -16,7 +16,7 @@ function said(text: string, object: object = {}): unknown {
   return isFailed(answer) ? answer.mistake : jsonOfValue(answer)
 }
 
-test('expressions come to what a real server says', () => {
+test('expressions evaluate as on a real API server', () => {
   expect(said('7 / 2 + -7 % 3')).toBe(2)
   expect(said("object.list.filter(x, x > 1).map(x, string(x) + '!')", { list: [1, 2, 3] })).toEqual(['2!', '3!'])
   expect(said("{'a': 1}.transformMap(k, v, v + 1)")).toEqual({ a: 2 })
@@ -26,14 +26,14 @@ test('expressions come to what a real server says', () => {
   expect(said("'a,b,c'.split(',', 2)")).toEqual(['a', 'b,c'])
 })
 
-test('a mistake counts only where it would change the answer', () => {
+test('logical operators absorb errors that cannot change the result', () => {
   expect(said('object.nope == 1 || name == "web"')).toBe(true)
   expect(said('object.nope == 1 && name == "web"')).toBe('no such key: nope')
   expect(said('[1, 2].exists(x, object.nope == x || x == 2)')).toBe(true)
   expect(said('1 / 0 == 1')).toBe('division by zero')
 })
 
-test('what is wrong is told with its place, in the words of a real server', () => {
+test('compile errors have the position and message of a real API server', () => {
   expect(said("name + 1 == 'x'")).toBe(
     "ERROR: <input>:1:6: found no matching overload for '_+_' applied to '(string, int)'\n | name + 1 == 'x'\n | .....^",
   )
@@ -48,7 +48,7 @@ test('what is wrong is told with its place, in the words of a real server', () =
   )
 })
 
-test('the type of an expression is known before it is asked', () => {
+test('infers the result type at compile time', () => {
   const program = read("{'a': [name.size()]}")
   expect(isUnreadable(program) ? program.problem : typeText(program.type)).toBe('map(string, list(int))')
 })

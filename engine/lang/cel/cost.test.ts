@@ -81,7 +81,7 @@ test.each([
   expect(program.cost(longestOf(SCHEMA))).toBe(cost)
 })
 
-test('nobody knows how long a text may be that no limit is set for', () => {
+test('a string of unbounded size has a very large cost', () => {
   const program = compile('self.t + string(self.n) == "x"', { variables: { self } })
   if (isUnreadable(program)) throw new Error(program.problem)
   expect(program.cost(longestOf(SCHEMA))).toBeGreaterThan(1e9)

@@ -32,6 +32,6 @@ test('negative indexes count from the end', () => {
   expect(printed('{.items[-1].name}')).toBe('b')
 })
 
-test('an unclosed path is refused', () => {
+test('an unclosed path is rejected', () => {
   expect(printed('{.items')).toBe('unclosed action')
 })

@@ -17,12 +17,12 @@ const WRONG: Readonly<Record<string, string>> = {
   '\\': 'trailing backslash at end of expression: ``',
 }
 
-test('what is wrong with a pattern is said in the words of Go', () => {
+test('invalid patterns get the error messages of Go', () => {
   for (const [source, says] of Object.entries(WRONG))
     expect([source, goPattern(source)]).toEqual([source, { problem: `error parsing regexp: ${says}` }])
 })
 
-test('what Go knows is a pattern', () => {
+test('accepts valid Go patterns', () => {
   const known = ['(?i)^a\\.b$', '[(*+?)]+', '(?P<year>\\d{4})-(?:x|y)*?', '\\(\\?=', '^$', '\\\\']
   for (const source of known) expect([source, goPattern(source) instanceof RegExp]).toEqual([source, true])
 })

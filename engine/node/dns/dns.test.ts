@@ -37,18 +37,18 @@ describe('CoreDNS', () => {
     expect(texts('peers.default.svc.cluster.local')).toHaveLength(2)
   })
 
-  it('tells a name that does not exist from one that has no such record', () => {
+  it('distinguishes NXDOMAIN from an empty answer', () => {
     expect(ask({ name: 'nope.default.svc.cluster.local', type: 'A' }).rcode).toBe('NXDOMAIN')
     expect(ask({ name: 'web.default.svc.cluster.local', type: 'AAAA' })).toMatchObject({ rcode: 'NOERROR', answer: [] })
   })
 
-  it('names the address of an endpoint', () => {
+  it('answers PTR queries for endpoints', () => {
     expect(texts('2.1.244.10.in-addr.arpa', 'PTR')).toEqual([
       '2.1.244.10.in-addr.arpa. 30 PTR 10-244-1-2.peers.default.svc.cluster.local.',
     ])
   })
 
-  it('says which plugins of a Corefile it does not know', () => {
+  it('reports unknown Corefile plugins', () => {
     expect(unknownPlugins(parseCorefile(COREFILE))).toEqual([])
     expect(unknownPlugins(parseCorefile('.:53 {\n  rewrite name a b\n}\n'))).toEqual(['rewrite'])
   })
@@ -64,7 +64,7 @@ describe('the resolver in a pod', () => {
     expect(lookUp('web.default.svc.cluster.local', config, ask)).toMatchObject({ asked: { length: 8 } })
   })
 
-  it('asks a name with a final dot as it is', () => {
+  it('skips the search list for a fully qualified name', () => {
     expect(lookUp('example.com.', config, ask).asked.map(({ query }) => query.name)).toEqual([
       'example.com.',
       'example.com.',

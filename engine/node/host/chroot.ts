@@ -19,7 +19,7 @@ const SHELLS: ReadonlySet<string | undefined> = new Set([undefined, 'sh', 'bash'
 
 function enter(host: NodeHost, [, root = 'DIRECTORY', ...words]: readonly string[]): Talked {
   if (!isWholeMachine(host, normalPath(root)))
-    return [null, { stderr: `chroot: kubefold models only a root that is a node's own, not ${root}\n`, exit: 1 }]
+    return [null, { stderr: `chroot: kubefold models only the node's root filesystem, not ${root}\n`, exit: 1 }]
   const { turn } = host.kernel()
   const session = `chroot-${turn.at.now}`
   const isShell = words.length < 2 && SHELLS.has(words[0])

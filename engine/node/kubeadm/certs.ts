@@ -127,7 +127,7 @@ const renewing: Step = (desk) => {
 const isAuthority: Step = (desk) =>
   textAt(desk, `${PKI}/ca.key`)
     ? {}
-    : { fails: `kubefold renews certificates only where the cluster's authority is: ${PKI}/ca.key is not there` }
+    : { fails: `kubefold can renew certificates only on a node with the cluster CA key: ${PKI}/ca.key not found` }
 
 export const CHECK_STEPS: readonly Step[] = [reading('check-expiration'), check]
 export const RENEW_STEPS: readonly Step[] = [isAuthority, reading('renew'), renewing]

@@ -35,13 +35,15 @@ const lasting = (help: string): Flag => ({ kind: 'duration', default: '24h0m0s',
 const unmodelled = (names: string): Flags =>
   Object.fromEntries(names.split(' ').map((name) => [name, { ...text(''), alone: '', notModelled: 'yes' }]))
 
-const IGNORING: Flags = { 'ignore-preflight-errors': list('Checks whose errors are told as warnings; "all" for all.') }
+const IGNORING: Flags = {
+  'ignore-preflight-errors': list('Preflight checks whose errors become warnings; "all" selects every check.'),
+}
 
-const CERTIFICATE_KEY: Flags = { 'certificate-key': text("With this key the control plane's certificates are read.") }
+const CERTIFICATE_KEY: Flags = { 'certificate-key': text('Key that encrypts the uploaded control plane certificates.') }
 
 const UPLOADING: Flags = {
   ...CERTIFICATE_KEY,
-  'upload-certs': on("Keep the control plane's certificates in the cluster, for its further machines."),
+  'upload-certs': on("Store the control plane's certificates in a Secret for joining nodes."),
 }
 
 const INIT: Subcommand = {
@@ -51,11 +53,11 @@ const INIT: Subcommand = {
     ...unmodelled(
       'apiserver-bind-port apiserver-cert-extra-sans cert-dir config cri-socket dry-run feature-gates image-repository kubernetes-version node-name patches service-cidr service-dns-domain skip-certificate-key-print skip-phases skip-token-print',
     ),
-    'apiserver-advertise-address': text('Where the API server is found.'),
-    'control-plane-endpoint': text('A name or address for the control plane that stays.'),
-    'pod-network-cidr': text('From which range Pods get their addresses.'),
-    token: text('The first token with which machines join.'),
-    'token-ttl': lasting('How long that token counts.'),
+    'apiserver-advertise-address': text('IP address that the API server advertises.'),
+    'control-plane-endpoint': text('Stable DNS name or IP address of the control plane.'),
+    'pod-network-cidr': text('CIDR range for Pod IP addresses.'),
+    token: text('Initial bootstrap token for joining nodes.'),
+    'token-ttl': lasting('Lifetime of the bootstrap token.'),
   },
   steps: INIT_STEPS,
 }
@@ -64,15 +66,15 @@ const JOIN: Subcommand = {
   flags: {
     ...IGNORING,
     ...CERTIFICATE_KEY,
-    'control-plane': on('Become a machine of the control plane.'),
+    'control-plane': on('Join as a control plane node.'),
     ...unmodelled(
       'apiserver-advertise-address apiserver-bind-port config cri-socket discovery-file dry-run node-name patches skip-phases',
     ),
-    'discovery-token': text('With this token the cluster is recognised.'),
-    'discovery-token-ca-cert-hash': list("What the cluster's authority must be: sha256:…"),
-    'discovery-token-unsafe-skip-ca-verification': on('Believe any authority.'),
-    'tls-bootstrap-token': text('With this token the machine is recognised.'),
-    token: text('For both.'),
+    'discovery-token': text('Token that verifies the cluster-info ConfigMap.'),
+    'discovery-token-ca-cert-hash': list("Expected hash of the cluster's CA public key: sha256:…"),
+    'discovery-token-unsafe-skip-ca-verification': on('Accept any cluster CA.'),
+    'tls-bootstrap-token': text('Token that authenticates the node during TLS bootstrapping.'),
+    token: text('Token for both discovery and TLS bootstrapping.'),
   },
   steps: JOIN_STEPS,
 }
@@ -101,11 +103,11 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   'token create': {
     flags: {
       ...CERTIFICATE_KEY,
-      description: text('What it is for.'),
-      groups: list('To which groups its bearer belongs.', `[${JOINING}]`),
-      'print-join-command': on('Print the whole line with which a machine joins.'),
-      ttl: lasting('How long it counts; 0 for ever.'),
-      usages: list('What it may be used for.', '[signing,authentication]'),
+      description: text('Description of the token.'),
+      groups: list('Extra groups that the token authenticates as.', `[${JOINING}]`),
+      'print-join-command': on('Print the complete kubeadm join command.'),
+      ttl: lasting('Lifetime of the token; 0 never expires.'),
+      usages: list('Allowed usages of the token.', '[signing,authentication]'),
     },
     steps: TOKEN_STEPS.create,
   },
@@ -122,7 +124,7 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     flags: {
       ...IGNORING,
       ...unmodelled(`${UPGRADING} dry-run certificate-renewal patches skip-phases`),
-      force: { ...on('Even though something speaks against it.'), short: 'f' },
+      force: { ...on('Upgrade despite non-fatal version skew errors.'), short: 'f' },
       yes: { ...on('Do not ask.'), short: 'y' },
     },
     steps: APPLY_STEPS,
@@ -131,7 +133,10 @@ const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     flags: { ...IGNORING, ...unmodelled(`${UPGRADING} dry-run certificate-renewal patches skip-phases`) },
     steps: NODE_STEPS,
   },
-  version: { flags: { output: { ...text('short: nothing but the version.'), short: 'o' } }, steps: [version] },
+  version: {
+    flags: { output: { ...text('Output format; "short" prints only the version.'), short: 'o' } },
+    steps: [version],
+  },
 }
 
 const UNMODELLED = /^(kubeconfig|completion|config|certs|help)$/

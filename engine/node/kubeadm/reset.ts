@@ -33,7 +33,7 @@ function empty(files: ShellFiles, path: string): void {
 }
 
 const confirmed: Step = ({ flags }) =>
-  flags.on('force') ? {} : { fails: 'kubefold does not ask whether you are sure: kubeadm reset --force' }
+  flags.on('force') ? {} : { fails: 'kubefold does not prompt for confirmation; run kubeadm reset --force' }
 
 const stop: Step = (desk) => {
   after(turnOf(desk), 0, { type: 'service/asked', service: 'kubelet', verb: 'stop' })

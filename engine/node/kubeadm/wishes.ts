@@ -50,7 +50,7 @@ function elsewhere(desk: Desk): string | undefined {
   const isFound = own === SERVER_HOST || clusterWishes(desk).endpoint !== undefined
   return isFound
     ? undefined
-    : `kubefold models a control plane only at ${SERVER_HOST}, and this machine has ${own}: --control-plane-endpoint ${SERVER_HOST}:${SERVER_PORT} names the balancer that is there`
+    : `kubefold models a control plane only at ${SERVER_HOST}, and this machine has ${own}: --control-plane-endpoint ${SERVER_HOST}:${SERVER_PORT} selects the load balancer at that address`
 }
 
 export const sensible: Step = (desk) => {
@@ -60,7 +60,9 @@ export const sensible: Step = (desk) => {
   const fails =
     (podSubnet && subnetProblem(podSubnet)) ||
     (advertised && addressProblem(advertised)) ||
-    (advertised && advertised !== own && `kubefold lets an API server speak only from ${own}, its machine's address`) ||
+    (advertised &&
+      advertised !== own &&
+      `kubefold supports only the machine's own address, ${own}, as the advertise address`) ||
     elsewhere(desk)
   return fails ? { fails } : {}
 }

@@ -35,7 +35,7 @@ const onMachine = (world: World): readonly string[] =>
     pod.metadata.namespace === 'default' ? pod.spec.containers.map(({ image }) => image!) : [],
   )
 
-test('what lies in the directory runs, and a mirror shows it', () => {
+test('runs a static Pod and creates its mirror Pod', () => {
   const mirror = mirrorIn(begun())!
   const { annotations = {}, ownerReferences, uid } = mirror.metadata
   expect(mirror.status?.phase).toBe('Running')
@@ -45,13 +45,13 @@ test('what lies in the directory runs, and a mirror shows it', () => {
   expect(uid).not.toBe(annotations['kubernetes.io/config.hash'])
 })
 
-test('it runs although no API server ever hears of its node', () => {
+test('runs a static Pod before the Node is registered', () => {
   const [first] = nodes(1)
   const world = newCluster({ machines: [{ ...first!, files: { [PATH]: manifest('nginx:1.27') } }] })
   expect(onMachine(run(world, 1))).toEqual(['nginx:1.27'])
 })
 
-test('who deletes the mirror has deleted nothing', () => {
+test('recreates a deleted mirror Pod without restarting the static Pod', () => {
   const world = begun()
   const before = mirrorIn(world)!
   const ask = { verb: 'delete', resource: 'pods', namespace: 'default', name: 'web-node-1' } as const
@@ -62,7 +62,7 @@ test('who deletes the mirror has deleted nothing', () => {
   expect(mirror.status?.containerStatuses).toEqual(before.status?.containerStatuses)
 })
 
-test('another text is another pod, which begins when the old one has ended', () => {
+test('starts the Pod of a changed manifest after the old one has terminated', () => {
   const before = begun()
   const world = edited(before, manifest('nginx:1.28'))
   expect(onMachine(world)).toEqual(['nginx:1.27'])
@@ -73,14 +73,14 @@ test('another text is another pod, which begins when the old one has ended', () 
   expect(mirrorIn(after)?.status?.startTime).toBe(mirrorIn(before)?.status?.startTime)
 })
 
-test('without its file a pod ends, and its mirror goes', () => {
+test('removes the Pod and its mirror when the manifest is deleted', () => {
   const gone = edited(begun(), undefined)
   const after = settle(gone, gone.now + minutes(2))
   expect(onMachine(after)).toEqual([])
   expect(mirrorIn(after)).toBeUndefined()
 })
 
-test('what is no pod, and what is hidden, is passed over', () => {
+test('ignores invalid manifests and hidden files', () => {
   const world = begun({
     '/etc/kubernetes/manifests/.web.yaml.swp': manifest('nginx:1.27'),
     '/etc/kubernetes/manifests/service.yaml': 'apiVersion: v1\nkind: Service\nmetadata: {name: web}\n',

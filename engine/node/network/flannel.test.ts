@@ -22,7 +22,7 @@ const nodeOf = (network: MachineNetwork): FlannelNode => ({
   spec: { podCIDR: network.podCidr! },
 })
 
-it('reaches the pods of another machine once its Node says how, and no longer when the Node is gone', () => {
+it('adds a route for an annotated Node, and removes it when the Node is deleted', () => {
   const other = nodeOf(machine(2))
   const leases = withNode(emptySorted(), undefined, other)
   const network = flannelSees(machine(1), leases)
@@ -32,7 +32,7 @@ it('reaches the pods of another machine once its Node says how, and no longer wh
   expect(leaseFor(flannelSees(network, withNode(leases, other, undefined)), '10.244.1.9')).toBeUndefined()
 })
 
-it('shares the leases while nothing of interest in a Node changes', () => {
+it('keeps the same leases after an irrelevant Node update', () => {
   const node = nodeOf(machine(2))
   const leases = withNode(emptySorted(), undefined, node)
   expect(withNode(leases, node, { ...node, metadata: { ...node.metadata, resourceVersion: '2' } })).toBe(leases)

@@ -76,7 +76,7 @@ export const failed = (outcome: Outcome, words: string): Stopped => ({ arrived: 
 const PORT_UNREACHABLE = 'destination unreachable code 3'
 
 export const machineOff = (node: string): Stopped =>
-  failed('lost', `${node} is not running, so nobody passes the packet on`)
+  failed('lost', `${node} is not running, so the packet is not forwarded`)
 
 const endpointText = ({ destination, destinationPort }: Packet): string => `${destination}:${destinationPort}`
 

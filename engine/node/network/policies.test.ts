@@ -61,7 +61,7 @@ const from = (...peers: readonly NetworkPolicyPeer[]): readonly NetworkPolicy[] 
 const app = (name: string) => ({ matchLabels: { app: name } })
 const team = (name: string) => ({ matchLabels: { team: name } })
 
-describe('who is meant', () => {
+describe('peer selection', () => {
   const both = from({ podSelector: app('web'), namespaceSelector: team('shop') })
   const either = from({ podSelector: app('web') }, { namespaceSelector: team('shop') })
 
@@ -76,14 +76,14 @@ describe('who is meant', () => {
     expect(allows(either, { from: asks, to: 'default/db' })).toBe(two)
   })
 
-  it('an empty selector means all: Pods next door, or those of every namespace', () => {
+  it('an empty selector matches all Pods in the namespace, or all namespaces', () => {
     expect(allows(from({ podSelector: {} }), { from: 'default/x', to: 'default/db' })).toBe(true)
     expect(allows(from({ podSelector: {} }), { from: 'shop/x', to: 'default/db' })).toBe(false)
     expect(allows(from({ namespaceSelector: {} }), { from: 'shop/x', to: 'default/db' })).toBe(true)
     expect(allows(from({ namespaceSelector: {} }), { to: 'default/db', source: '172.18.0.1' })).toBe(false)
   })
 
-  it('a block of addresses means whoever has one of them, except some', () => {
+  it('an ipBlock matches its CIDR minus the exceptions', () => {
     const block = from({ ipBlock: { cidr: '172.18.0.0/16', except: ['172.18.9.0/24'] } })
     expect(allows(block, { to: 'default/db', source: '172.18.0.1' })).toBe(true)
     expect(allows(block, { to: 'default/db', source: '172.18.9.1' })).toBe(false)
@@ -91,7 +91,7 @@ describe('who is meant', () => {
   })
 })
 
-describe('on which ports', () => {
+describe('ports', () => {
   const on = (...ports: NonNullable<NonNullable<NetworkPolicySpec['ingress']>[0]['ports']>) => [
     policy('p', { ingress: [{ ports }] }),
   ]
@@ -99,7 +99,7 @@ describe('on which ports', () => {
   it.each([
     ['a number', on({ port: 80 }), 80, 81],
     ['a range', on({ port: 80, endPort: 90 }), 90, 91],
-    ['a name of the Pod that is asked', on({ port: 'http' }), 8080, 80],
+    ['a named port of the target Pod', on({ port: 'http' }), 8080, 80],
     ['one of several', on({ port: 1 }, { port: 2 }), 2, 3],
   ])('%s', (_what, policies, open, closed) => {
     expect(allows(policies, { to: 'default/db', port: open })).toBe(true)
@@ -113,10 +113,10 @@ describe('on which ports', () => {
   })
 })
 
-describe('policies together', () => {
+describe('combined policies', () => {
   const closed = policy('closed', {})
 
-  it('a Pod that none selects is open, one that is selected is closed, and what one allows no other forbids', () => {
+  it('isolates only selected Pods, and policies are additive', () => {
     expect(allows([closed], { from: 'default/web', to: 'shop/db' })).toBe(true)
     expect(allows([closed], { from: 'default/web', to: 'default/db' })).toBe(false)
     expect(allows([closed, ...from({ podSelector: app('web') })], { from: 'default/web', to: 'default/db' })).toBe(true)
@@ -135,7 +135,7 @@ describe('policies together', () => {
   })
 })
 
-it('says which rule decided', () => {
+it('reports the deciding rule', () => {
   const policies = [policy('closed', {}), policy('open', { ingress: [{ ports: [{ port: 1 }] }, {}] })]
   const packet = {
     protocol: 'tcp',

@@ -34,19 +34,19 @@ describe('a packet to a Service whose pod is on another machine', () => {
     expect(rules.find((rule) => rule.includes('DNAT'))).toMatch(/KUBE-SEP-\w+ .*--to-destination 10\.244\.1\.2:80$/)
   })
 
-  it('is answered from the address that was asked', () => {
+  it('gets a reply from the Service IP', () => {
     const last = traced.hops.findLast((hop) => hop.hop === 'interface')
     expect(last).toMatchObject({ pod: 'client', packet: { source: '10.96.0.7', sourcePort: 8080, note: 'S.' } })
     expect(traced.verdict).toEqual({ outcome: 'answered', words: 'far on node-2 answered' })
   })
 
-  it('is remembered on both machines', () => {
+  it('has conntrack entries on both machines', () => {
     expect(Object.keys(traced.conntrack)).toEqual(['node-1', 'node-2'])
     expect(traced.conntrack['node-1']![0]!.reply).toMatchObject({ source: '10.244.1.2', destination: '10.244.0.2' })
   })
 })
 
-describe('a connection that does not come about', () => {
+describe('a failing connection', () => {
   const from = (machines: Parameters<typeof connect>[0], port = 8080) => connect(machines, CLIENT, '10.96.0.7', port)
 
   it('is refused by a rule when the Service has no endpoints', () => {
@@ -55,7 +55,7 @@ describe('a connection that does not come about', () => {
     expect(refused.verdict.words).toContain('default/web has no endpoints')
   })
 
-  it('is refused by the pod when nobody listens on its port', () => {
+  it('is refused by the Pod when the port is closed', () => {
     const closed = connect(smallCluster([], []), CLIENT, '10.244.1.2', 81)
     expect(closed).toMatchObject({ error: 'Connection refused', verdict: { outcome: 'closed' } })
   })
@@ -69,7 +69,7 @@ describe('a connection that does not come about', () => {
     expect(connect(smallCluster([], []), CLIENT, '10.244.1.99', 80).error).toBe('No route to host')
   })
 
-  it('times out in silence when a policy drops it', () => {
+  it('times out when a policy drops it', () => {
     const dropped = from(
       smallCluster([web], far, {
         judge: (node) => (node === 'node-2' ? { allowed: false, reasons: ['policy says no'] } : undefined),
@@ -81,20 +81,20 @@ describe('a connection that does not come about', () => {
 })
 
 describe('the source a pod sees', () => {
-  it('is the client itself, unless it is the pod that asks for itself', () => {
+  it('is the client IP, except for hairpin traffic', () => {
     const near = [smallSlice('web', 80, ['10.244.0.3'])]
     expect(connect(smallCluster([web], near), CLIENT, '10.96.0.7', 8080).sourceSeen).toBe('10.244.0.2')
     const itself = connect(smallCluster([web], near), { ...CLIENT, uid: 'near' } as typeof CLIENT, '10.96.0.7', 8080)
     expect(itself.sourceSeen).toBe('10.244.0.1')
   })
 
-  it("is flannel.1's address when a machine's process asks", () => {
+  it("is flannel.1's address for a host process", () => {
     const asked = connect(smallCluster([web], far), { of: 'machine', node: 'node-1' }, '10.96.0.7', 8080)
     expect(asked.sourceSeen).toBe('10.244.0.0')
   })
 })
 
-it('a client with session affinity is always sent to the same place', () => {
+it('a client with session affinity always reaches the same endpoint', () => {
   const sticky = smallService('web', { ...web.spec, sessionAffinity: 'ClientIP' })
   const machines = smallCluster([sticky], [smallSlice('web', 80, ['10.244.0.3', '10.244.1.2'])])
   const visits = Array.from({ length: 20 }, (_, attempt) =>
@@ -103,7 +103,7 @@ it('a client with session affinity is always sent to the same place', () => {
   expect(new Set(visits.map(({ arrivedAt }) => arrivedAt?.address)).size).toBe(1)
 })
 
-it('a client with session affinity is sent where it was sent before', () => {
+it('a client with session affinity reaches its previous endpoint', () => {
   const sticky = smallService('web', { ...web.spec, sessionAffinity: 'ClientIP' })
   const both = [smallSlice('web', 80, ['10.244.0.3', '10.244.1.2'])]
   const machines = smallCluster([sticky], both)

@@ -111,15 +111,18 @@ const describe = (walk: Walk, place: Place): string => {
 }
 
 function judge(walk: Walk, from: Place, request: Packet, reached: Place, isOpen: boolean, back: Arrival): Verdict {
-  if (!back.arrived) return { outcome: back.outcome, words: `the answer was lost: ${back.words}` }
+  if (!back.arrived) return { outcome: back.outcome, words: `the reply was lost: ${back.words}` }
   if (!samePlace(back.place, from) || !isAnswerTo(request, back.packet)) {
     const { source } = back.packet
-    const words = `${describe(walk, reached)} answered, but the answer came from ${source}, whom nobody had asked`
+    const words = `${describe(walk, reached)} answered, but the reply came from an unexpected address, ${source}`
     return { outcome: 'misdirected', words }
   }
   const who = describe(walk, reached)
   if (isOpen) return { outcome: 'answered', words: `${who} answered` }
-  return { outcome: 'closed', words: `it reached ${who}, but nobody listens on port ${request.destinationPort} there` }
+  return {
+    outcome: 'closed',
+    words: `it reached ${who}, but no process listens on port ${request.destinationPort} there`,
+  }
 }
 
 /** A machine says that a packet cannot get on: that, too, is a packet. */
@@ -158,7 +161,7 @@ function dropReset(walk: Walk, request: Packet, isOpen: boolean): void {
 export function trace(machines: Machines, question: Question): Trace {
   const walk = newWalk(machines)
   const source = sourceOf(machines, question)
-  if (source === undefined) return finish(walk, { outcome: 'lost', words: 'who asks is not there' }, 0)
+  if (source === undefined) return finish(walk, { outcome: 'lost', words: 'the sender does not exist' }, 0)
   const request = requestOf(machines, question, source)
   const there = send(walk, question.from, request)
   const turn = walk.hops.length

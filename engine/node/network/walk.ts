@@ -40,7 +40,7 @@ const EPHEMERAL_FIRST = 32768
 const EPHEMERAL_COUNT = 28232
 
 const nobodyHas = (address: string, where: string): string =>
-  `nobody on ${where} has the address ${address}: who asks for it gets no answer and gives up after three seconds`
+  `no host on ${where} has the address ${address}: ARP gets no reply and times out after three seconds`
 
 /** Behind an interface that is down nobody hears the question for an address. */
 function answering(network: MachineNetwork, address: string): PodLink | undefined {
@@ -175,7 +175,7 @@ function overBridge(walk: Walk, flight: Flight): Arrival {
 const isCut = ({ machines }: Walk, from: string, to: string): boolean => machines.isCut?.(from, to) ?? false
 
 const wireCut = (from: string, to: string): Stopped =>
-  failed('lost', `the link between ${from} and ${to} is cut: the packet is lost and nobody says so`)
+  failed('lost', `the link between ${from} and ${to} is cut: the packet is dropped silently`)
 
 /** The same conversation takes the same source port, so that it stays on one path; others may take another. */
 const outerPort = ({ source, sourcePort, destination, destinationPort }: Packet): number =>
@@ -199,10 +199,10 @@ function trackOuter(walk: Walk, node: string, outer: Packet): void {
 }
 
 const nobodyAt = ({ node, publicIp }: FlannelLease): string =>
-  `no machine has the address ${publicIp}, at which ${node} is said to be`
+  `no machine has the address ${publicIp}, which ${node} advertises`
 
 const notMeant = ({ mac }: FlannelLease, node: string): string =>
-  `flannel.1 of ${node} drops the packet: it is meant for ${mac}, and that is somebody else`
+  `flannel.1 of ${node} drops the packet: its destination MAC address ${mac} does not match`
 
 function overVxlan(walk: Walk, flight: Flight, route: Route): Arrival {
   const { node, packet, network } = flight
@@ -248,7 +248,7 @@ function overWire(walk: Walk, flight: Flight, { nextHop }: Route): Arrival {
 const nobodyOutside = (address: string): Stopped =>
   contains(parseCidr(WIRE.cidr), parseIpv4(address) ?? 0)
     ? failed('unreachable', nobodyHas(address, "the machines' network"))
-    : failed('lost', `${address} means something inside the cluster only: out here no route leads there`)
+    : failed('lost', `${address} is not routable from outside the cluster`)
 
 /** Somebody outside the cluster sends. */
 export function fromOutside(walk: Walk, packet: Packet): Arrival {

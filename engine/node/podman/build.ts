@@ -152,7 +152,7 @@ const run: Making = (work, image, { rest }, { variables, given }) => {
       const ran = runInside(image.content, argv, environment, at, idOf(image.id, rest, work.now))
       if (typeof ran === 'string') throw stop(ran, 127)
       for (const { text, stream } of ran.printed) say(work, text, 0, stream === 'stderr' ? true : undefined)
-      if (ran.code === undefined) throw stop('it would run for ever')
+      if (ran.code === undefined) throw stop('the command never exits')
       if (ran.code !== 0) {
         for (let time = 0; time < 2; time++) say(work, `subprocess exited with status ${ran.code}\n`, 0, true)
         throw stop(`exit status ${ran.code}`, ran.code)

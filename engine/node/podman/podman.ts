@@ -275,7 +275,7 @@ const parseImageName = (name: string): string => {
 }
 
 const STAYS =
-  'Containers do not go on running on this computer. Push the image, and the cluster runs it: kubectl run NAME --image=IMAGE'
+  'kubefold does not model long-running local containers. Push the image and run it in the cluster: kubectl run NAME --image=IMAGE'
 
 const runImage: Verb = ({ flags, operands }, shelf, host) => {
   if (['d', 'detach', 'publish', 'volume'].some((flag) => flags.has(flag))) return failed(STAYS)
@@ -408,17 +408,17 @@ Usage:
 
 Available Commands:
   build       Build an image using instructions from a Dockerfile
-  history     Show how an image came to be
+  history     List the layers of an image
   images      List the images on this computer
-  inspect     Show all that is known of an image
-  load        Take images out of an archive
+  inspect     Show the details of an image
+  load        Load an image from an archive
   login       Log in to a registry
   pull        Fetch an image from a registry
   push        Send an image to a registry
   rmi         Remove an image from this computer
   run         Run a command in a new container
-  save        Put an image into an archive
-  tag         Give an image one more name
+  save        Save an image to an archive
+  tag         Add a tag to an image
 `
 
 /** Verbs of podman that are about containers which stay. */

@@ -18,7 +18,7 @@ function made(name: string): NodeProgram {
   const [program, rest = ''] = name.split(' ')
   if (program === 'nginx') return nginx(rest) as NodeProgram
   const found = program === 'stand-in' ? (seldom().standIn(Number(rest)) as NodeProgram) : seldom().SELDOM[name]
-  if (!found) throw new Error(`no program is called ${name}`)
+  if (!found) throw new Error(`unknown program ${name}`)
   return found
 }
 

@@ -15,7 +15,7 @@ import type { NodeHost, NodeProgram } from './node-host.ts'
 import { anyProgram } from './stand-in.ts'
 
 const missing = ({ argv }: NodeHost): ProgramOutput => ({
-  stderr: `${baseName(argv[0] ?? '')}: kubefold does not run what this program is given\n`,
+  stderr: `${baseName(argv[0] ?? '')}: kubefold does not support these arguments\n`,
   exit: 1,
 })
 

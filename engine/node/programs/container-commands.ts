@@ -81,7 +81,7 @@ function mountedText(host: NodeHost, argv: readonly string[]): string {
 const mount = (host: NodeHost, { argv }: CommandHost): Finished =>
   argv.length === 1 || (argv.length === 3 && argv[1] === '-t')
     ? { out: mountedText(host, argv) }
-    : { err: 'mount: kubefold only tells what is mounted: "mount" or "mount -t TYPE"\n', code: 1 }
+    : { err: 'mount: kubefold supports only listing mounts: "mount" or "mount -t TYPE"\n', code: 1 }
 
 const isFound = (text: string | FileFailure): text is string => !isFileFailure(text)
 

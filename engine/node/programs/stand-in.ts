@@ -55,7 +55,7 @@ const isToEnd = (pod: Pod, container: Container): boolean =>
 function begin(host: NodeHost): ProgramOutput {
   if (!host.isFirst && !host.isOfFirst) return { stdout: `${NOTHING}: ${host.argv[0]} does nothing\n`, exit: 0 }
   const { container, pod } = host.kernel()
-  if (isToEnd(pod.pod, container)) return { stdout: `${NOTHING}: a stand-in ends as if all were done\n`, exit: 0 }
+  if (isToEnd(pod.pod, container)) return { stdout: `${NOTHING}: a stand-in exits successfully\n`, exit: 0 }
   const listens = listensOn(host)
   return { listens, stdout: standInBanner(listens) }
 }
@@ -65,7 +65,7 @@ function reviewed(request: HttpRequest): HttpResponse | undefined {
   if (!request.body.includes('"AdmissionReview"')) return undefined
   const { apiVersion, kind, request: asked } = JSON.parse(request.body) as Review
   const warnings = [
-    `kubefold does not model who acts upon objects of kind ${asked.kind.kind}: this one is kept, and nothing comes of it`,
+    `kubefold does not model a controller for kind ${asked.kind.kind}: the object is stored but has no effect`,
   ]
   const body = JSON.stringify({ apiVersion, kind, response: { uid: asked.uid, allowed: true, warnings } })
   return { code: 200, headers: [['Content-Type', 'application/json']], body }

@@ -21,7 +21,7 @@ describe('the rules of a Service', () => {
     ])
   })
 
-  it('give every endpoint the same chance, however many there are', () => {
+  it('select every endpoint with equal probability', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 60 }), (count) => {
         const addresses = Array.from({ length: count }, (_, i) => `10.244.0.${i + 2}`)
@@ -38,7 +38,7 @@ describe('the rules of a Service', () => {
     )
   })
 
-  it('are the same objects while nothing the proxy knows has changed', () => {
+  it('are reused while the Service and its slices are unchanged', () => {
     const view: ProxyView = { services: [service], endpointSlices: [smallSlice('svc', 80, ['10.244.0.3'])] }
     expect(iptablesRules(view, node)).toBe(iptablesRules(view, node))
     const other = smallService('other', { clusterIP: '10.96.0.9', ports: [{ port: 80 }] })

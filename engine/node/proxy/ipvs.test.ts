@@ -20,7 +20,7 @@ const view = { services: [balanced], endpointSlices: [smallSlice('web', 80, ['10
 const own = [node.address]
 
 describe('kube-proxy in IPVS mode', () => {
-  it('makes a virtual server of each address, and prefers endpoints here for those outside if the policy is Local', () => {
+  it('creates a virtual server per address, and uses local endpoints for external traffic with policy Local', () => {
     const servers = virtualServers(view, node, own).map(({ address, port, persistent, endpoints }) => [
       `${address}:${port}`,
       persistent,
@@ -34,7 +34,7 @@ describe('kube-proxy in IPVS mode', () => {
     expect(boundAddresses(view, own)).toEqual(['10.96.0.7', '172.18.0.200'])
   })
 
-  it('puts addresses and ports into sets, for a rule each', () => {
+  it('puts addresses and ports into ipsets, with one rule per set', () => {
     const filled = ipSets(view, node, own).filter(({ entries }) => entries.length > 0)
     expect(Object.fromEntries(filled.map(({ name, entries }) => [name, entries.join(' ')]))).toEqual({
       'KUBE-LOOP-BACK': '10.244.0.3,tcp:80,10.244.0.3',

@@ -25,14 +25,14 @@ describe('kube-proxy in nftables mode', () => {
     expect(text).toContain('dnat ip to numgen random mod 2 map { 0 : 10.244.0.3 . 80, 1 : 10.244.1.2 . 80 }')
   })
 
-  it('sends a client to an endpoint, and says by which rule', () => {
+  it('sends a client to an endpoint, and reports the rule', () => {
     const connection = connect(machines, CLIENT, '10.96.0.7', 80)
     expect(connection.error).toBeUndefined()
     const rules = connection.hops.flatMap((hop) => (hop.hop === 'rules' ? hop.rules : []))
     expect(rules).toContain('services: ip daddr . meta l4proto . th dport vmap @service-ips')
   })
 
-  it('refuses unknown ports of a ClusterIP, and is silent about addresses that no Service has', () => {
+  it('refuses unknown ports of a ClusterIP, and drops traffic to unallocated ClusterIPs', () => {
     expect(connect(machines, CLIENT, '10.96.0.7', 81).verdict.outcome).toBe('rejected')
     expect(connect(machines, CLIENT, '10.96.0.8', 80).verdict.outcome).toBe('dropped')
   })

@@ -34,7 +34,7 @@ const podsOf = (app: string): Description => ({
 
 const byNode = ({ bySlot }: { readonly bySlot: Int32Array }): number[] => [...bySlot.slice(0, NODES.length)]
 
-test('a tally that takes the place of a forgotten one has none of its counts', () => {
+test('a counter that reuses an evicted buffer starts from zero', () => {
   let snapshot = empty
   for (const [index, app] of APPS.entries()) {
     snapshot = withPod(snapshot, app, index)
@@ -42,7 +42,7 @@ test('a tally that takes the place of a forgotten one has none of its counts', (
   }
 })
 
-test('all tallies of one snapshot stay valid, however many are asked for', () => {
+test('all counters of one snapshot stay valid when the cache overflows', () => {
   const snapshot = APPS.reduce(withPod, empty)
   const descriptions = APPS.map(podsOf)
   const tallies = descriptions.map(rememberingTallies(snapshot))

@@ -15,12 +15,12 @@ const extender = {
 const filtered = (answer: ExtenderAnswer) => askToFilter(extender, pod, nodes, () => answer)
 const saying = (body: string, code = 200) => filtered({ code, body })
 
-test('an answer is read as Go reads it, whatever the case of its fields', () => {
+test('response fields are matched case-insensitively, as in Go', () => {
   const body = '{"nodenames": ["b"], "FAILEDNODES": {"a": "too small"}}'
   expect(saying(body)).toEqual({ names: ['b'], failed: { a: 'too small' }, unresolvable: {} })
 })
 
-test('what is wrong with an answer is told in the words of the scheduler', () => {
+test('an invalid response gives the same error as kube-scheduler', () => {
   const errors = [saying(''), saying('hello'), saying('[]'), saying('{}', 404), saying('{"Error": "out of order"}')]
   expect(errors).toEqual([
     { error: 'EOF' },
@@ -32,12 +32,12 @@ test('what is wrong with an answer is told in the words of the scheduler', () =>
   expect(filtered({ problem: 'dial tcp' })).toEqual({ error: 'Post "http://10.0.0.1/filter": dial tcp' })
 })
 
-test('an extender that keeps no nodes itself must answer with them: names alone are not read', () => {
+test('NodeNames is ignored unless the extender is nodeCacheCapable', () => {
   const answer = { code: 200, body: '{"NodeNames": ["a"]}' }
   expect(askToFilter({ ...extender, nodeCacheCapable: false }, pod, nodes, () => answer)).toMatchObject({ names: [] })
 })
 
-test('ten points of an extender are worth as much as a hundred of a plugin, times its weight', () => {
+test('extender scores are scaled by 10 and by the weight', () => {
   const asked: ExtenderQuestion[] = []
   const call = (question: ExtenderQuestion): ExtenderAnswer => {
     asked.push(question)

@@ -5,7 +5,7 @@ import { emptied } from './ranking.ts'
 
 const scores = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 1, maxLength: 40 })
 
-test('the first of a ranking is the node that is taken without one, and each of the others is no better than the one before', () =>
+test('a ranking starts with the selected host and is sorted by descending score', () =>
   fc.assert(
     fc.property(scores, (all) => {
       const ranking = emptied(all)

@@ -21,7 +21,7 @@ const pod = {
 const node = (others: object) => ({ allocatable: { others } }) as NodeFacts
 
 /** As a real scheduler wrote it. */
-test('what begins before others have their devices uses those', () => {
+test('init containers reuse the devices of containers that start later', () => {
   const { claim, mappings } = ownClaim(pod, new Map([[GPU, 'gpus']]), node({}))!
   const told = claim.spec.devices!.requests!.map(({ name, exactly }) => [name, exactly!.count])
   expect(told).toEqual([

@@ -21,7 +21,7 @@ function changeBelow(
 }
 
 export const chown = withArguments(
-  'Give files to somebody: chown OWNER:GROUP FILE; -R with all below.',
+  'Change the owner of files: chown OWNER:GROUP FILE; -R for recursive.',
   { flags: 'Rvhf', long: { recursive: 'R' } },
   ({ operands: [whose = '', ...names], flags }, host) => {
     const [owner = '', group] = whose.split(/[:.]/)

@@ -102,7 +102,7 @@ for (const [argv, input, out] of CASES)
     expect(play(argv, input)).toEqual({ out, err: '', code: 0 })
   })
 
-test('awk prints into files', () => {
+test('awk redirects output to files', () => {
   const files: Record<string, string> = { '/home/all': 'old\n' }
   expect(play(['awk', '{print $2 > $1".txt"; print $1 >> "all"} END {print NR}'], FRUIT, files).out).toBe('4\n')
   expect(files).toEqual({
@@ -118,16 +118,16 @@ test.each([
   ['/fig/{d', "char 0: unmatched `{'"],
   ['s/fig/kiwi', "char 10: unterminated `s' command"],
   ['k', "char 1: unknown command: `k'"],
-])('sed says where it does not understand %s', (script, problem) => {
+])('sed reports the position of the syntax error in %s', (script, problem) => {
   const { err, code } = play(['sed', script], FRUIT)
   expect({ err, code }).toEqual({ err: `sed: -e expression #1, ${problem}\n`, code: 1 })
 })
 
-test('an option that is not known is refused by name', () => {
+test('an unknown option is named in the error', () => {
   expect(play(['sort', '-Z'], FRUIT)).toMatchObject({ code: 2, err: expect.stringContaining("invalid option -- 'Z'") })
 })
 
-test('a file that is not there is named', () => {
+test('a missing file is named in the error', () => {
   expect(play(['cat', 'nosuch'])).toMatchObject({ code: 1, err: 'cat: nosuch: No such file or directory\n' })
 })
 
@@ -168,11 +168,11 @@ const JQ_REFUSALS: readonly (readonly [filter: string, code: number, err: string
 ]
 
 for (const [filter, code, err] of JQ_REFUSALS)
-  test(`jq refuses ${filter}`, () => {
+  test(`jq rejects ${filter}`, () => {
     expect(play(['jq', filter], PODS)).toEqual({ out: '', err, code })
   })
 
-test('jq says where its input is no JSON', () => {
+test('jq reports the position of invalid JSON input', () => {
   expect(play(['jq', '.'], 'Error from server\n')).toMatchObject({
     code: 4,
     err: 'parse error: Invalid numeric literal at line 1, column 6\n',

@@ -160,8 +160,7 @@ function difference(asked: Asked): Finished {
 }
 
 export const diff = filter({
-  about:
-    'Say what is different in two files or directories; -u with lines around it, -q only whether, -r in all below.',
+  about: 'Compare two files or directories; -u unified format, -q brief, -r recursive.',
   grammar: {
     flags: 'uqNrbwBc',
     values: 'UC',
@@ -173,7 +172,7 @@ export const diff = filter({
 })
 
 export const cmp = filter({
-  about: 'Say where two files begin to differ.',
+  about: 'Report the first byte at which two files differ.',
   grammar: { flags: 's', long: { quiet: 's', silent: 's' } },
   run: ([one, other], { flags }) => {
     if (!one || !other) return { code: 2 }

@@ -17,7 +17,7 @@ const editor: Command<null> = {
     if (input.type === 'input') return [null, input.end ? { exit: 0 } : { reads: true }]
     const path = editedPath(argv)
     if (path === undefined) return [null, { stderr: `usage: ${argv[0]} FILE\n`, exit: 1 }]
-    return [null, { stdout: `"${path}" is open in the editor; Ctrl-D here ends it.\n`, reads: true }]
+    return [null, { stdout: `"${path}" is open in the editor; press Ctrl-D here to close it.\n`, reads: true }]
   },
 }
 

@@ -58,11 +58,11 @@ const zip = (always: boolean, about: string): Command =>
       const args = readArguments(argv, ZIP)
       if (typeof args === 'string') return usage(args, 1)
       if (args.operands.some((operand) => operand !== '-'))
-        return { err: `${argv[0]}: only what is piped into it is modelled\n`, code: 1 }
+        return { err: `${argv[0]}: kubefold supports only standard input\n`, code: 1 }
       return zipped(argv[0]!, input, always || args.flags.has('d'))
     },
     about,
   ) as Command
 
-export const gzip = zip(false, 'Pack what is piped into it, or unpack it with -d.')
-export const gunzip = zip(true, 'Unpack what is piped into it.')
+export const gzip = zip(false, 'Compress standard input, or decompress it with -d.')
+export const gunzip = zip(true, 'Decompress standard input.')

@@ -126,4 +126,4 @@ export const expr = atOnce(({ argv }) => {
     if (typeof (thrown as Partial<Wrong>).expr !== 'string') throw thrown
     return { err: `expr: ${(thrown as Wrong).expr}\n`, code: 2 }
   }
-}, 'Compute with words: expr 1 + 2.')
+}, 'Evaluate an expression: expr 1 + 2.')

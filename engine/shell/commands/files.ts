@@ -128,7 +128,7 @@ const modeBits = (mode: string, before: number): number | undefined =>
   /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : changedMode(mode, before)
 
 export const mkdir = withArguments(
-  'Make directories; -p with those above, -m MODE with these permissions.',
+  'Create directories; -p creates parents, -m MODE sets permissions.',
   { flags: 'pv', values: 'm', long: { parents: 'p', mode: 'm' } },
   ({ flags, values, operands }, host) => {
     const mode = values.m === undefined ? undefined : modeBits(values.m, 0o755)
@@ -149,7 +149,7 @@ function removeTree(host: CommandHost, path: string): string | undefined {
 }
 
 export const rm = withArguments(
-  'Remove files; -r directories too, -f without complaint.',
+  'Remove files; -r removes directories, -f ignores missing files.',
   { flags: 'rfRv', long: { recursive: 'r', force: 'f' } },
   (args, host) =>
     each(host, args.operands, (path, name) => {
@@ -169,7 +169,7 @@ export const rmdir = withArguments('Remove empty directories.', {}, (args, host)
   }),
 )
 
-export const touch = withArguments('Make empty files that are not there yet.', { flags: 'c' }, (args, host) =>
+export const touch = withArguments('Create empty files if they do not exist.', { flags: 'c' }, (args, host) =>
   each(host, args.operands, (path, name) => {
     const failed = host.files.stat(path) ? undefined : host.files.write(path, '')
     return failed && `cannot touch '${name}': ${failed.failure}`
@@ -199,7 +199,7 @@ function transfer(host: CommandHost, { operands, flags }: Arguments, moving: boo
       return `-r not specified; omitting directory '${name}'`
     const to = into ? `${target.replace(/\/$/, '')}/${lastPart(path)}` : target
     const isThere = host.files.stat(pathIn(host, to)) !== undefined
-    if (flags.has('i') && isThere) return `kubefold does not ask whether to overwrite '${to}': leave out -i`
+    if (flags.has('i') && isThere) return `kubefold cannot prompt to overwrite '${to}': omit -i`
     if (flags.has('n') && isThere) return undefined
     const failed = copyTree(host, path, pathIn(host, to)) ?? (moving ? removeTree(host, path) : undefined)
     return failed && `cannot ${moving ? `move '${name}' to` : 'create regular file'} '${to}': ${failed}`
@@ -246,14 +246,18 @@ export const chmod = withArguments(
     }),
 )
 
-export const basename = withArguments('The last part of a path.', {}, ({ operands: [path = '', suffix = ''] }) => {
-  const name = lastPart(path.replace(/\/+$/, ''))
-  return {
-    out: `${suffix !== '' && name.endsWith(suffix) && name !== suffix ? name.slice(0, -suffix.length) : name}\n`,
-  }
-})
+export const basename = withArguments(
+  'Print the last component of a path.',
+  {},
+  ({ operands: [path = '', suffix = ''] }) => {
+    const name = lastPart(path.replace(/\/+$/, ''))
+    return {
+      out: `${suffix !== '' && name.endsWith(suffix) && name !== suffix ? name.slice(0, -suffix.length) : name}\n`,
+    }
+  },
+)
 
-export const dirname = withArguments('A path without its last part.', {}, ({ operands: [path = ''] }) => {
+export const dirname = withArguments('Print a path without its last component.', {}, ({ operands: [path = ''] }) => {
   const at = path.replace(/\/+$/, '').lastIndexOf('/')
   return { out: `${at < 0 ? '.' : at === 0 ? '/' : path.slice(0, at)}\n` }
 })
@@ -270,5 +274,5 @@ export const tee = afterInput(
     })
     return { ...wrote, out: input }
   },
-  'Copy standard input to files and on.',
+  'Copy standard input to files and to standard output.',
 ) as Command

@@ -39,10 +39,10 @@ function dumped(bytes: readonly number[]): readonly string[] {
 }
 
 export const hexdump = filter({
-  about: 'Show the bytes of a text beside it: hexdump -C.',
+  about: 'Show bytes in hexadecimal and ASCII: hexdump -C.',
   grammar: { flags: 'Cv', values: 'n' },
   run: (texts, { flags, values }) => {
-    if (!flags.has('C')) return { err: 'hexdump: kubefold knows only `hexdump -C`\n', code: 1 }
+    if (!flags.has('C')) return { err: 'hexdump: kubefold supports only `hexdump -C`\n', code: 1 }
     const bytes = texts.flatMap(({ text }) => bytesOf(text))
     return { out: joinLines(dumped(values.n === undefined ? bytes : bytes.slice(0, Number(values.n)))) }
   },

@@ -42,12 +42,12 @@ const pathsFound = (found: readonly (string | undefined)[]): Finished => ({
   code: found.includes(undefined) ? 1 : 0,
 })
 
-export const realpath = withArguments('Where a path leads to.', { flags: 'emsqz' }, ({ operands }, host) =>
+export const realpath = withArguments('Print the resolved absolute path.', { flags: 'emsqz' }, ({ operands }, host) =>
   pathsFound(operands.map((name) => realPath(host, pathIn(host, name)))),
 )
 
 export const readlink = withArguments(
-  'Where a link leads; -f follows all of them.',
+  'Print the target of a symlink; -f resolves all symlinks.',
   { flags: 'fenmqsv' },
   ({ operands, flags }, host) => {
     const follow = flags.has('f') ? realPath : linkAt
@@ -56,7 +56,7 @@ export const readlink = withArguments(
 )
 
 export const ln = withArguments(
-  'Make links: ln -s TARGET NAME; -f in the place of what is there.',
+  'Create links: ln -s TARGET NAME; -f replaces an existing file.',
   { flags: 'sfnTv', long: { symbolic: 's', force: 'f' } },
   ({ operands, flags }, host) => {
     const { files } = host
@@ -87,7 +87,7 @@ const drawn = (template: string, { draw, now }: CommandHost): string =>
   )
 
 export const mktemp = withArguments(
-  'Make a file of a new name; -d a directory, -u only the name.',
+  'Create a temporary file; -d creates a directory, -u only prints a name.',
   { flags: 'duqt', values: 'p' },
   ({ operands: [template = '/tmp/tmp.XXXXXXXXXX'], flags, values }, host) => {
     const path = pathIn(host, drawn(values.p ? `${values.p}/${template.replace(/^.*\//, '')}` : template, host))
@@ -147,4 +147,4 @@ function statOf(host: CommandHost): Finished {
   return { ...done, out }
 }
 
-export const stat = atOnce(statOf, 'What is known of a file: stat -c FORMAT FILE.')
+export const stat = atOnce(statOf, 'Print file metadata: stat -c FORMAT FILE.')

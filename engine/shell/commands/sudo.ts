@@ -18,4 +18,4 @@ export const sudo = handingOver(({ argv }) => {
   const words = givenTo(argv)
   if (words.length === 0) return { exit: 0 }
   return { runs: { argv: words[0]!.includes('=') ? ['env', ...words] : words } }
-}, 'Run a command; nothing here needs it.')
+}, 'Run a command; privileges do not change.')

@@ -37,7 +37,7 @@ function check(digest: Digest, list: string, host: CommandHost): Finished {
 
 const summing = (name: string, digest: Digest): Command =>
   filter({
-    about: `Digests of files; -c compares them with a list: ${name}.`,
+    about: `Print checksums; -c verifies them against a list: ${name}.`,
     grammar: { flags: 'cb', long: { check: 'c' } },
     run: (texts, { flags }, host) =>
       flags.has('c')

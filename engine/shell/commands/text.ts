@@ -44,7 +44,7 @@ const counted = (command: Command): Command => ({
 const HEAD: Grammar = { flags: 'qv', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q' } }
 
 const firstLines = filter({
-  about: 'Print the first 10 lines of each FILE, or as many as -n says.',
+  about: 'Print the first 10 lines of each FILE; -n sets the count.',
   grammar: HEAD,
   run: (texts, { values, flags }) => ({
     out: perFile(texts, flags.has('q'), (text) =>
@@ -74,7 +74,7 @@ const lastLines = (text: string, count: string): string =>
     .join('')
 
 const TAIL: Filter = {
-  about: 'Print the last 10 lines of each FILE, or as many as -n says; -n +N begins at line N; -f goes on.',
+  about: 'Print the last 10 lines of each FILE; -n sets the count, -n +N starts at line N, -f follows.',
   grammar: { flags: 'qvfF', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q', follow: 'f' } },
   run: (texts, { values, flags }) => ({
     out: perFile(texts, flags.has('q'), (text) =>

@@ -120,7 +120,7 @@ export const date = atOnce((host) => {
   if (at === undefined) return usage(`date: invalid date ‘${values.d}’`, 1)
   if (values.I !== undefined) return { out: `${dateText(at, values.I.startsWith('s') ? '%FT%T+00:00' : '%F')}\n` }
   return { out: `${dateText(at, operands[0]?.replace(/^\+/, '') ?? '%a %b %e %T %Z %Y')}\n` }
-}, 'The time in the cluster, in UTC, or that of -d; +FORMAT.')
+}, 'Print the cluster time in UTC, or the time given with -d; +FORMAT sets the format.')
 
 const decimals = (word: string): number => word.split('.')[1]?.length ?? 0
 
@@ -157,7 +157,7 @@ export const seq = atOnce((host) => {
 const BETWEEN_YES: Millis = 100
 
 export const yes: Command<null> = {
-  about: 'Print a word again and again.',
+  about: 'Print a string repeatedly.',
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     const line = host.argv.slice(1).join(' ') || 'y'
@@ -171,7 +171,7 @@ interface Watching {
 
 /** Clears the screen and shows what a command prints, every two seconds. */
 export const watch: Command<Watching> = {
-  about: 'Show what a command prints, every 2 seconds; -n SECONDS.',
+  about: 'Rerun a command every 2 seconds; -n SECONDS.',
   run: (state, input, host) => {
     if (input.type === 'signal') return [state ?? { interval: 2000 }, { exit: 130 }]
     if (input.type === 'start') return beginWatch(host)
@@ -274,7 +274,7 @@ function commandsFor(text: string, read: Arguments): readonly (readonly string[]
 }
 
 export const timed: Command<Millis> = {
-  about: 'Say how long a command takes.',
+  about: 'Measure how long a command takes.',
   run: (started, input, host) => {
     if (input.type === 'signal') return [started ?? 0, { exit: 130 }]
     if (input.type !== 'ended') return [host.now(), { runs: { argv: host.argv.slice(1) } }]
@@ -286,7 +286,7 @@ export const timed: Command<Millis> = {
 const PATIENCE = 124
 
 export const timeout: Command<null> = {
-  about: 'Run a command for no longer than this: timeout 10 COMMAND.',
+  about: 'Run a command with a time limit: timeout 10 COMMAND.',
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
     if (input.type === 'woke') return [null, { exit: PATIENCE }]
@@ -307,7 +307,7 @@ export const printenv = atOnce(({ argv, environment }) => {
   const set = names.filter((name) => environment[name] !== undefined)
   const line = (name: string) => (argv.length > 1 ? environment[name]! : `${name}=${environment[name]}`)
   return { out: joinLines(set.map(line)), code: set.length === names.length ? 0 : 1 }
-}, 'Print values of the environment.')
+}, 'Print environment variables.')
 
 const ASSIGNMENT = /^(\w+)=(.*)$/s
 

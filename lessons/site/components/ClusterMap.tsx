@@ -100,7 +100,7 @@ export function Picture(props: PictureProps) {
   const wires = wiresOf(layout)
   const doors = chosenServices(scene, selected)
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a picture of parts that can be chosen
+    // biome-ignore lint/a11y/useSemanticElements: an SVG group of selectable elements
     <svg viewBox={`0 0 ${layout.width} ${layout.height}`} role="group" aria-label={words.map}>
       <ControlPlane
         words={words}

@@ -8,7 +8,7 @@ it('takes the whole paragraph and nothing else', () => {
   expect(leftOutIn('/** What for. */')).toBeUndefined()
 })
 
-it('sorts files by their rooms', () => {
+it('groups files by engine module', () => {
   const rooms = leftOut({
     '../engine/b/x.ts': '/** A.\n * Left out: c.\n */',
     '../engine/a/y.ts': '/** B.\n * Left out: d. */',

@@ -23,12 +23,12 @@ const WEIGHTS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   '15-cks': { microservices: 20, runtime: 20, 'supply-chain': 20, cluster: 15, hardening: 15, system: 10 },
 }
 
-test.each(Object.entries(WEIGHTS))('%s weighs what is published', (folder, weights) => {
+test.each(Object.entries(WEIGHTS))('%s has the published domain weights', (folder, weights) => {
   const scores = byDomain(questionsIn(folder), RUN)
   expect(Object.fromEntries(scores.map(({ domain, of }) => [domain, of]))).toEqual(weights)
 })
 
-test('a part of a question gives a part of its points, and thirds make a whole', () => {
+test('a partly solved question earns partial points, and thirds add up to one', () => {
   const questions = ['one', 'two', 'three'].map((id) => ({ id, domain: 'storage', points: 1 }))
   const third = { loaded: true, tasks: [], score: { got: 1, of: 3 }, done: false }
   const [score] = byDomain(questions, { ...RUN, found: { one: third, two: third, three: third } })
@@ -37,11 +37,11 @@ test('a part of a question gives a part of its points, and thirds make a whole',
   expect(totalOf(byDomain(questions, { ...RUN, found: { one: third } }))).toBe(0)
 })
 
-test('time is told as on a clock', () => {
+test('formats the time as h:mm:ss', () => {
   expect([0, 999, 61_000, 7_200_000].map(timeText)).toEqual(['0:00:00', '0:00:01', '0:01:01', '2:00:00'])
 })
 
-test('the clock goes on by itself, and stands still only when it is stopped', () => {
+test('the timer runs until it is paused', () => {
   const going = goOn({ ...RUN, leftMillis: 60_000 })
   expect(isPaused(going)).toBe(false)
   expect(leftOf({ ...going, until: Date.now() - 1 })).toBe(0)

@@ -10,7 +10,7 @@ const play = (line: Line, ...keys: readonly string[]): Line =>
 
 const line = (text: string): Line => typed(newLine(), text)
 
-describe('the line that is typed', () => {
+describe('the line editor', () => {
   it('moves by words and cuts what readline cuts', () => {
     expect(play(line('kubectl get pods'), 'alt-b', 'alt-b', 'ctrl-k').text).toBe('kubectl ')
     expect(play(line('kubectl get pods'), 'ctrl-w').text).toBe('kubectl get ')
@@ -18,14 +18,14 @@ describe('the line that is typed', () => {
     expect(play(line('kubectl get pods'), 'ctrl-a', 'alt-f', 'ctrl-u').text).toBe(' get pods')
   })
 
-  it('goes through older lines and comes back to the draft', () => {
+  it('navigates the history and returns to the draft', () => {
     const before = typed(newLine(['one', 'two']), 'dra')
     expect(play(before, 'up').text).toBe('two')
     expect(play(before, 'up', 'up', 'up').text).toBe('one')
     expect(play(before, 'up', 'up', 'down', 'down').text).toBe('dra')
   })
 
-  it('finds an older line by a part of it, and the one before that', () => {
+  it('searches the history backwards by substring', () => {
     const before = newLine(['kubectl get pods', 'ls', 'kubectl get nodes'])
     expect(play(before, 'ctrl-r', 'g', 'e', 't').text).toBe('kubectl get nodes')
     expect(play(before, 'ctrl-r', 'g', 'e', 't', 'ctrl-r').text).toBe('kubectl get pods')
@@ -33,13 +33,13 @@ describe('the line that is typed', () => {
     expect(play(before, 'x', 'ctrl-r', 'g', 'ctrl-g').search).toBeUndefined()
   })
 
-  it('remembers what was entered, once', () => {
+  it('adds entered lines to the history without duplicates', () => {
     const twice = entered(typed(entered(line('ls')), 'ls'))
     expect(twice.before).toEqual(['ls'])
     expect(entered(line('  ')).before).toEqual([])
   })
 
-  it('never leaves the cursor outside the text or inside a letter, whatever is pressed', () => {
+  it('never moves the cursor outside the text or into a surrogate pair', () => {
     const keys = [
       'left',
       'right',
@@ -70,7 +70,7 @@ describe('the line that is typed', () => {
   })
 })
 
-describe('what a terminal sends', () => {
+describe('terminal input', () => {
   it('is a key, a text or a paste', () => {
     expect(typedBy('\u001b[A')).toEqual({ key: 'up' })
     expect(typedBy('\u0012')).toEqual({ key: 'ctrl-r' })
@@ -79,8 +79,8 @@ describe('what a terminal sends', () => {
   })
 })
 
-describe('the place of the cursor', () => {
-  it('counts wide letters twice, colours not at all, and wraps', () => {
+describe('the cursor position', () => {
+  it('counts wide characters twice, ignores colour codes, and wraps', () => {
     expect(endOf('你好', 80)).toEqual({ row: 0, column: 4 })
     expect(endOf('\u001b[32m~$ \u001b[0m', 80)).toEqual({ row: 0, column: 3 })
     expect(endOf('abcd', 4)).toEqual({ row: 1, column: 0 })
@@ -89,7 +89,7 @@ describe('the place of the cursor', () => {
 })
 
 describe('completion', () => {
-  it('goes as far as all words agree', () => {
+  it('extends to the longest common prefix', () => {
     expect(commonBeginning(['deployments.apps', 'deploy', 'describe'])).toBe('de')
     expect(commonBeginning([])).toBe('')
   })

@@ -27,7 +27,7 @@ function passInSlices(session: Session, millis: number, most: number): Session {
 const hashOf = ({ history }: Session): string => hashWorld(history.world)
 
 describe('a session', () => {
-  it('comes to the same world in slices of any size, and so does the link to it', () => {
+  it('reaches the same world with any slice size, and through a share link', () => {
     const play = (most: number) =>
       passInSlices(
         enter(passInSlices(enter(begin(), ['kubectl apply -f web.yaml']), 3000, most), [
@@ -42,7 +42,7 @@ describe('a session', () => {
     expect(hashWorld(openShared(sharedFrom(once.history), BEGINNING).world)).toBe(hashOf(once))
   })
 
-  it('keeps a page that was fetched for a command with it, also in a link, and undoes both', () => {
+  it('records a fetched URL with its command, shares it in links, and undoes both together', () => {
     const address = 'https://example.com/one.yaml'
     const body = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one}\n'
     const fetched = happen(begin(), { type: 'page/fetched', address, page: { code: 200, body } })
@@ -53,7 +53,7 @@ describe('a session', () => {
     expect(hashWorld(world)).toBe(hashOf(applied))
   })
 
-  it('undoes one deed at a time, even when time stood still between them, and redoes it', () => {
+  it('undoes and redoes one action at a time, even at the same instant', () => {
     const one = enter(begin(), ['kubectl run one --image=nginx'])
     const two = enter(one, ['kubectl run two --image=nginx'])
     expect(hashOf(undo(two))).toBe(hashOf(one))
@@ -61,7 +61,7 @@ describe('a session', () => {
     expect(hashOf(redo(undo(two)))).toBe(hashOf(two))
   })
 
-  it('looks at the past without changing it, and goes on from there', () => {
+  it('views the past without changing it, and branches from there', () => {
     const later = pass(enter(begin(), ['kubectl run one --image=nginx']), BEGINNING.now + 5000, never)
     const looking = look(later, BEGINNING.now)
     expect(hashWorld(looking.seen)).not.toBe(hashOf(later))
@@ -69,7 +69,7 @@ describe('a session', () => {
     expect(branch(looking).history.world.now).toBe(BEGINNING.now)
   })
 
-  it('keeps lines that were pasted until the one before has ended', () => {
+  it('queues pasted lines until the previous command ends', () => {
     const pasted = enter(begin(), ['sleep 2', 'echo done'])
     expect(pasted.waiting).toEqual(['echo done'])
     expect(pass(pasted, BEGINNING.now + 3000, never).waiting).toEqual([])
@@ -92,7 +92,7 @@ describe('a frame', () => {
     expect(second.printed).toBeUndefined()
   })
 
-  it('prints anew when the past no longer has what was printed', () => {
+  it('reprints the terminal after its output was undone', () => {
     const typed = enter(begin(), ['echo one'])
     const [, sent] = frameOf(typed, nothingSent(0))
     const [frame] = frameOf(enter(undo(typed), ['echo two']), sent)
@@ -113,7 +113,7 @@ describe('completion', () => {
 })
 
 describe('problems of a manifest', () => {
-  it('stand at the line that is wrong, in the words of the API server', () => {
+  it('are reported on the offending line, with the message of the API server', () => {
     const text = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    imge: nginx\n'
     expect(problemsOf(text)).toEqual([{ line: 8, says: 'unknown field "spec.containers[0].imge"' }])
     expect(problemsOf('a: b\n')).toEqual([{ line: 1, says: 'apiVersion not set' }])

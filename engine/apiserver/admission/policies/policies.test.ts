@@ -16,15 +16,15 @@ const HOOK = {
   ],
 }
 
-test('whoever has a webhook outside of the cluster is told that nobody asks it', () => {
+test('a webhook outside the cluster fails with an explanation', () => {
   const { run } = cluster({ nodes: 1 })
   run(`echo '${JSON.stringify(HOOK)}' | kubectl apply -f -`)
-  expect(run('kubectl create configmap a').err).toContain('kubefold asks only webhooks of its cluster')
+  expect(run('kubectl create configmap a').err).toContain('kubefold calls only in-cluster webhooks')
   run('kubectl delete validatingwebhookconfiguration outside')
   expect(run('kubectl create configmap a').out).toBe('configmap/a created\n')
 })
 
-test('a webhook at an address of the cluster is asked, also by controllers', () => {
+test('a webhook at a cluster IP is called, including for requests from controllers', () => {
   const { run, advance } = cluster({ nodes: 1 })
   run(
     'kubectl create deployment guard --image=registry.k8s.io/e2e-test-images/agnhost:2.63.0 -- /agnhost webhook --port=443',

@@ -62,7 +62,7 @@ function silence(url: string): string {
   const [, host = '', port = '443'] = /^https:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?/.exec(url) ?? []
   return /^[\d.]+$|^\[/.test(host)
     ? `dial tcp ${host}:${port}: connect: connection refused`
-    : `dial tcp: lookup ${host}: no such host (kubefold asks only webhooks of its cluster: behind a Service, or at an address)`
+    : `dial tcp: lookup ${host}: no such host (kubefold calls only in-cluster webhooks: use a Service or an IP address)`
 }
 
 const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority'

@@ -16,13 +16,13 @@ const nodes = sortedFrom([
   ['two', node('two')],
 ])
 
-test('places are those of the nodes that are asked about, whichever were before', () => {
+test('reflects the nodes passed in, regardless of earlier calls', () => {
   expect([...placesOf(deleteSorted(nodes, 'one')).ofNodes.keys()]).toEqual(['two'])
   expect(placesOf(nodes).ofNodes.get('one')).toEqual({ zone: 'west-1a', region: 'west-1' })
   expect(placesOf(setSorted(nodes, 'one', node('one'))).ofNodes.get('one')).toEqual({})
 })
 
-test('they are the same object until a node comes, goes or moves', () => {
+test('returns the same object until a node is added, removed or changes zone', () => {
   const before = placesOf(nodes)
   expect(placesOf(setSorted(nodes, 'one', node('one', { ...WEST, disk: 'fast' })))).toBe(before)
   const moved = placesOf(setSorted(nodes, 'two', node('two', WEST)))

@@ -16,7 +16,7 @@ test('Pods of one template share one spec, before and after the defaults', () =>
   expect(podKind.defaults!(one)).toBe(one)
 })
 
-test('a thousand Pods of a template are checked about as fast as one', () => {
+test('a spec shared by a thousand Pods is validated once', () => {
   let looks = 0
   const container = new Proxy(
     { name: 'app', image: 'nginx', imagePullPolicy: 'Always', terminationMessagePolicy: 'File' },
@@ -43,7 +43,7 @@ test('an image without a tag is pulled every time, one with a tag when it is mis
   expect(policyOf('registry:5000/nginx')).toBe('Always')
 })
 
-test('a Pod whose container waits says why, and how often it was started again', () => {
+test('the table row shows the waiting reason and the restart count', () => {
   const waiting = pod('p', {
     status: {
       phase: 'Running',
@@ -62,7 +62,7 @@ test('a Pod whose container waits says why, and how often it was started again',
   expect(podKind.row!(waiting, UNIX).slice(0, 4)).toEqual(['p', '0/1', 'CrashLoopBackOff', '4'])
 })
 
-test('less than no grace is a second, also for a Pod that is there', () => {
+test('a negative grace period becomes one second on update too', () => {
   const pod = { metadata: { name: 'p' }, spec: { containers: [], terminationGracePeriodSeconds: -1 } } as never
   expect(preparePodUpdate(pod, pod, '').spec?.terminationGracePeriodSeconds).toBe(1)
 })

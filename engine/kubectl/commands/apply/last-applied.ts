@@ -57,7 +57,7 @@ export const viewLastApplied: Command = {
   flags: {
     ...ALL_FLAG,
     ...FILENAME_FLAGS('A file, directory or - that names the objects.'),
-    output: { kind: 'string', short: 'o', default: 'yaml', help: 'How to print: json or yaml.' },
+    output: { kind: 'string', short: 'o', default: 'yaml', help: 'Output format: json or yaml.' },
     ...SELECTOR_FLAG,
   },
   run: view,
@@ -115,7 +115,7 @@ export const setLastApplied: Command = {
   flags: {
     ...DRY_RUN_FLAG,
     ...PRINT_FLAGS,
-    'create-annotation': { kind: 'bool', help: 'Make the annotation where there is none.' },
+    'create-annotation': { kind: 'bool', help: 'Create the annotation if it is missing.' },
     filename: { kind: 'stringSlice', short: 'f', help: 'A file, directory or - with the objects.' },
   },
   run: set,
@@ -169,8 +169,13 @@ export const editLastApplied: Command = {
     ...fieldManagerFlag('kubectl-client-side-apply'),
     ...PRINT_FLAGS,
     ...FILENAME_FLAGS('A file, directory or - that names the objects.'),
-    validate: { kind: 'string', default: 'strict', alone: 'strict', help: 'How to treat unknown and doubled fields.' },
-    'windows-line-endings': { kind: 'bool', help: 'End lines as Windows does.' },
+    validate: {
+      kind: 'string',
+      default: 'strict',
+      alone: 'strict',
+      help: 'How to treat unknown and duplicate fields.',
+    },
+    'windows-line-endings': { kind: 'bool', help: 'Use CRLF line endings.' },
   },
   run: edit,
   follow: (invocation, progress, ended) =>

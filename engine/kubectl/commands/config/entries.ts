@@ -60,7 +60,7 @@ export const setContext: Command = {
   examples: ['kubectl config set-context --current --namespace=shop'],
   flags: {
     cluster: { kind: 'string', help: 'The cluster of the context.' },
-    current: { kind: 'bool', help: 'Change the present context.' },
+    current: { kind: 'bool', help: 'Modify the current context.' },
     namespace: { kind: 'string', short: 'n', help: 'The namespace of the context.' },
     user: { kind: 'string', help: 'The user of the context.' },
   },
@@ -231,7 +231,7 @@ const setter =
     return refusal
   }
 
-const EMBED = { kind: 'bool', help: 'Take the files into the kubeconfig.' } as const
+const EMBED = { kind: 'bool', help: 'Embed the file contents in the kubeconfig.' } as const
 
 export const setCluster: Command = {
   name: 'set-cluster',
@@ -240,9 +240,9 @@ export const setCluster: Command = {
   short: 'Set a cluster entry in kubeconfig',
   examples: ['kubectl config set-cluster garden --server=https://203.0.113.7:6443'],
   flags: {
-    'certificate-authority': { kind: 'string', help: 'The file with the authority that signs the server.' },
+    'certificate-authority': { kind: 'string', help: 'The CA certificate file used to verify the server.' },
     'embed-certs': EMBED,
-    'insecure-skip-tls-verify': { kind: 'bool', help: "Believe any server's certificate." },
+    'insecure-skip-tls-verify': { kind: 'bool', help: 'Skip verification of the server certificate.' },
     'proxy-url': { kind: 'string', help: 'The proxy to go through.' },
     server: { kind: 'string', help: 'The address of the server.' },
     'tls-server-name': { kind: 'string', help: 'The name that the certificate must have.' },
@@ -362,12 +362,12 @@ export const setCredentials: Command = {
     'client-certificate': text('The file with the certificate.'),
     'client-key': text('The file with the key.'),
     'embed-certs': EMBED,
-    'exec-api-version': text('The version of the API of the program.'),
+    'exec-api-version': text('The API version of the exec plugin.'),
     'exec-arg': { kind: 'stringSlice', help: 'Arguments of the program.' },
-    'exec-command': text('The program that fetches credentials.'),
+    'exec-command': text('The command of the exec credential plugin.'),
     'exec-env': { kind: 'stringArray', help: 'key=value variables of the program.' },
-    'exec-interactive-mode': text('Whether the program may ask.'),
-    'exec-provide-cluster-info': { kind: 'bool', help: 'Tell the program of the cluster.' },
+    'exec-interactive-mode': text('Whether the exec plugin may prompt for input.'),
+    'exec-provide-cluster-info': { kind: 'bool', help: 'Pass cluster information to the exec plugin.' },
     password: text('The password.'),
     token: text('The token.'),
     username: text('The name of the user.'),

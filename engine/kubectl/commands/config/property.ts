@@ -107,7 +107,7 @@ export const setValue: Command = {
   usage: 'PROPERTY_NAME PROPERTY_VALUE',
   short: 'Set an individual value in a kubeconfig file',
   examples: ['kubectl config set contexts.dev.namespace shop'],
-  flags: { 'set-raw-bytes': { kind: 'bool', help: 'The value is no base64 yet.' } },
+  flags: { 'set-raw-bytes': { kind: 'bool', help: 'Treat the value as raw bytes instead of base64.' } },
   run: runSet,
 }
 

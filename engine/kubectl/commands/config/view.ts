@@ -97,11 +97,11 @@ export const viewConfig: Command = {
   examples: ['kubectl config view', 'kubectl config view --minify'],
   flags: {
     ...PRINT_FLAGS,
-    flatten: { kind: 'bool', help: 'Take the files that it names into it.' },
-    merge: { kind: 'bool', default: 'true', alone: 'true', help: 'Read all files as one.' },
-    minify: { kind: 'bool', help: 'Only what the present context needs.' },
-    output: { kind: 'string', short: 'o', default: 'yaml', help: 'How to print.' },
-    raw: { kind: 'bool', help: 'With secrets and data.' },
+    flatten: { kind: 'bool', help: 'Embed referenced files in the output.' },
+    merge: { kind: 'bool', default: 'true', alone: 'true', help: 'Merge all kubeconfig files.' },
+    minify: { kind: 'bool', help: 'Show only the entries that the current context uses.' },
+    output: { kind: 'string', short: 'o', default: 'yaml', help: 'Output format.' },
+    raw: { kind: 'bool', help: 'Show credentials and certificate data unredacted.' },
   },
   run: runView,
 }
@@ -145,8 +145,8 @@ export const getContexts: Command = {
   short: 'Describe one or many contexts',
   examples: ['kubectl config get-contexts'],
   flags: {
-    'no-headers': { kind: 'bool', help: 'Leave out the line of headers.' },
-    output: { kind: 'string', short: 'o', help: 'How to print: name.' },
+    'no-headers': { kind: 'bool', help: 'Omit the header row.' },
+    output: { kind: 'string', short: 'o', help: 'Output format: name.' },
   },
   run: runGetContexts,
 }

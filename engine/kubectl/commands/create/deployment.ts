@@ -59,9 +59,9 @@ export const createDeployment = generatorCommand({
     'kubectl create deployment box --image=busybox -- sleep 3600',
   ],
   flags: {
-    image: { kind: 'stringSlice', required: true, help: 'The image to run; several make several containers.' },
+    image: { kind: 'stringSlice', required: true, help: 'The image to run; each image becomes a container.' },
     port: { kind: 'int32', default: '-1', help: 'The port that the container serves.' },
-    replicas: { kind: 'int32', short: 'r', default: '1', help: 'How many Pods there are to be.' },
+    replicas: { kind: 'int32', short: 'r', default: '1', help: 'The number of replicas.' },
   },
   generator: {
     apiVersion: 'apps/v1',

@@ -12,7 +12,7 @@ import { baseName, joinPath, listFiles, readFile } from '../../paths.ts'
 import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
 
 export const DATA_FLAGS: Flags = {
-  'append-hash': { kind: 'bool', help: 'Put a hash of the content behind the name.' },
+  'append-hash': { kind: 'bool', help: 'Append a hash of the content to the name.' },
   'from-env-file': { kind: 'stringSlice', help: 'A file of key=value lines, each of which becomes a key.' },
   'from-file': { kind: 'stringSlice', help: 'A file, key=file, or a directory whose files become keys.' },
   'from-literal': { kind: 'stringArray', help: 'A key=value pair; may be given several times.' },

@@ -22,16 +22,20 @@ export const VALIDATE_FLAG: Flags = {
     kind: 'string',
     default: 'strict',
     alone: 'strict',
-    help: 'How to treat unknown and doubled fields: "strict" (or true) refuses, "warn" warns, "ignore" (or false) drops them.',
+    help: 'How to treat unknown and duplicate fields: "strict" (or true) rejects, "warn" warns, "ignore" (or false) drops them.',
   },
 }
 
 export const SAVE_CONFIG_FLAG: Flags = {
-  'save-config': { kind: 'bool', help: 'Keep the configuration in an annotation, so that `kubectl apply` can follow.' },
+  'save-config': { kind: 'bool', help: 'Save the configuration in an annotation for later use by `kubectl apply`.' },
 }
 
 export const fieldManagerFlag = (name: string): Flags => ({
-  'field-manager': { kind: 'string', default: name, help: 'The name under which the fields are owned.' },
+  'field-manager': {
+    kind: 'string',
+    default: name,
+    help: 'The field manager name that is recorded as the owner of the fields.',
+  },
 })
 
 const GENERATOR_FLAGS: Flags = {

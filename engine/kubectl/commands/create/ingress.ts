@@ -92,8 +92,8 @@ export const createIngress = generatorCommand({
   examples: ['kubectl create ingress shop --rule="shop.example/*=shop:80"'],
   flags: {
     annotation: { kind: 'stringArray', help: 'An annotation key=value; may be given several times.' },
-    class: { kind: 'string', help: 'The class of controller that should serve it.' },
-    'default-backend': { kind: 'string', help: 'The service:port for all that no rule catches.' },
+    class: { kind: 'string', help: 'The IngressClass to use.' },
+    'default-backend': { kind: 'string', help: 'The service:port for requests that match no rule.' },
     rule: { kind: 'stringArray', help: 'host/path=service:port[,tls[=secret]]; a path that ends in * is a prefix.' },
   },
   generator: {

@@ -94,7 +94,7 @@ export const createCronJob = generatorCommand({
   flags: {
     image: { kind: 'string', required: true, help: 'The image to run.' },
     restart: { kind: 'string', help: "The Pods' restart policy: OnFailure or Never." },
-    schedule: { kind: 'string', required: true, help: 'When to run, as cron writes it.' },
+    schedule: { kind: 'string', required: true, help: 'The schedule, in cron format.' },
   },
   generator: {
     apiVersion: 'batch/v1',

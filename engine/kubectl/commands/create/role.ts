@@ -102,9 +102,12 @@ function roleOf({ session, flags }: Invocation, name: string): TreeMap | Refusal
 }
 
 const ROLE_FLAGS: Flags = {
-  resource: { kind: 'stringSlice', help: 'A resource that the rule is about.' },
-  'resource-name': { kind: 'stringArray', help: 'The only object that the rule is about; may be given several times.' },
-  verb: { kind: 'stringSlice', help: 'What the rule allows.' },
+  resource: { kind: 'stringSlice', help: 'A resource that the rule applies to.' },
+  'resource-name': {
+    kind: 'stringArray',
+    help: 'Restrict the rule to this resource name; may be given several times.',
+  },
+  verb: { kind: 'stringSlice', help: 'The verbs that the rule allows.' },
 }
 
 export const createRole = generatorCommand({
@@ -177,7 +180,7 @@ export const createClusterRole = generatorCommand({
       help: 'Labels of the ClusterRoles to gather rules from.',
       malformed: 'malformed pair, expect string=string',
     },
-    'non-resource-url': { kind: 'stringSlice', help: 'A path, such as /healthz, that the rule is about.' },
+    'non-resource-url': { kind: 'stringSlice', help: 'A path, such as /healthz, that the rule applies to.' },
   },
   generator: {
     apiVersion: 'rbac.authorization.k8s.io/v1',

@@ -169,7 +169,7 @@ export const createSecret: Command = {
   name: 'secret',
   usage: '(docker-registry | generic | tls)',
   short: 'Create a secret using a specified subcommand',
-  help: 'Create a Secret: generic holds anything, docker-registry a login for images, tls a certificate and its key.',
+  help: 'Create a Secret: generic for arbitrary data, docker-registry for image pull credentials, tls for a certificate and its key.',
   flags: {},
   commands: [createDockerRegistry, createGeneric, createTls],
 }

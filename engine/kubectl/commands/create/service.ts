@@ -81,7 +81,7 @@ const clusterIp = generatorCommand({
   usage: 'NAME [--tcp=<port>:<targetPort>] [--dry-run=server|client|none]',
   short: 'Create a ClusterIP service',
   examples: ['kubectl create service clusterip web --tcp=80:8080'],
-  flags: { ...TCP_FLAG, clusterip: { kind: 'string', help: 'The address to have, or None for a headless Service.' } },
+  flags: { ...TCP_FLAG, clusterip: { kind: 'string', help: 'The cluster IP, or None for a headless Service.' } },
   generator: generatorFor('ClusterIP'),
 })
 
@@ -110,7 +110,7 @@ const externalName = generatorCommand({
   examples: ['kubectl create service externalname far --external-name=far.example'],
   flags: {
     ...TCP_FLAG,
-    'external-name': { kind: 'string', required: true, help: 'The name outside that it stands for.' },
+    'external-name': { kind: 'string', required: true, help: 'The external DNS name that the Service resolves to.' },
   },
   generator: generatorFor('ExternalName'),
 })

@@ -54,8 +54,8 @@ export const createQuota = generatorCommand({
   short: 'Create a quota with the specified name',
   examples: ['kubectl create quota small --hard=pods=5,requests.cpu=1'],
   flags: {
-    hard: { kind: 'string', help: 'Resources and how much of each at most, separated by commas.' },
-    scopes: { kind: 'string', help: 'Which objects count: scopes that must all hold, separated by commas.' },
+    hard: { kind: 'string', help: 'Comma-separated hard limits, as resource=quantity.' },
+    scopes: { kind: 'string', help: 'Comma-separated quota scopes. An object must match all of them.' },
   },
   generator: {
     apiVersion: 'v1',
@@ -74,12 +74,12 @@ export const createPriorityClass = generatorCommand({
   short: 'Create a priority class with the specified name',
   examples: ['kubectl create priorityclass high --value=1000'],
   flags: {
-    description: { kind: 'string', help: 'What it is for, in words.' },
-    'global-default': { kind: 'bool', help: 'Pods that name no class get this one.' },
+    description: { kind: 'string', help: 'A description of the class.' },
+    'global-default': { kind: 'bool', help: 'Use this class for Pods without a priorityClassName.' },
     'preemption-policy': {
       kind: 'string',
       default: 'PreemptLowerPriority',
-      help: 'Whether its Pods may take the place of others.',
+      help: 'Whether its Pods may preempt lower-priority Pods.',
     },
     value: { kind: 'int32', help: 'The priority, as a number.' },
   },
@@ -149,8 +149,8 @@ export const createPodDisruptionBudget = generatorCommand({
   short: 'Create a pod disruption budget with the specified name',
   examples: ['kubectl create poddisruptionbudget web --selector=app=web --min-available=2'],
   flags: {
-    'max-unavailable': { kind: 'string', help: 'How many Pods, or what part of them, may be away.' },
-    'min-available': { kind: 'string', help: 'How many Pods, or what part of them, must be there.' },
+    'max-unavailable': { kind: 'string', help: 'The maximum number or percentage of unavailable Pods.' },
+    'min-available': { kind: 'string', help: 'The minimum number or percentage of available Pods.' },
     selector: { kind: 'string', help: 'The labels of the Pods it protects.' },
   },
   generator: {

@@ -71,11 +71,15 @@ export const createToken: Command = {
   examples: ['kubectl create token robot', 'kubectl create token robot --duration=10m'],
   flags: {
     ...PRINT_FLAGS,
-    audience: { kind: 'stringArray', help: 'Who is meant to accept the token; may be given several times.' },
-    'bound-object-kind': { kind: 'string', help: 'The kind of object with which the token ends: Pod, Secret or Node.' },
+    audience: { kind: 'stringArray', help: 'An audience of the token; may be given several times.' },
+    'bound-object-kind': { kind: 'string', help: 'The kind of object to bind the token to: Pod, Secret or Node.' },
     'bound-object-name': { kind: 'string', help: 'The name of that object.' },
     'bound-object-uid': { kind: 'string', help: 'The uid of that object.' },
-    duration: { kind: 'duration', default: '0s', help: 'How long it is to be valid; the server decides in the end.' },
+    duration: {
+      kind: 'duration',
+      default: '0s',
+      help: 'The requested lifetime. The server may issue a different one.',
+    },
   },
   run,
   complete: (invocation) => (invocation.args.length === 0 ? objectNames(invocation, 'serviceaccounts') : []),

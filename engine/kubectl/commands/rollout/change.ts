@@ -110,7 +110,7 @@ export const rolloutRestart: Command = {
   name: 'restart',
   usage: 'RESOURCE',
   short: 'Restart a resource',
-  help: 'Replace all Pods by new ones of the same template, as a rollout does.',
+  help: 'Trigger a rollout that replaces all Pods.',
   examples: ['kubectl rollout restart deployment/web'],
   flags: FLAGS,
   run: runChange(restartChange, 'restarted'),

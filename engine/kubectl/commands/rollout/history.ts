@@ -63,9 +63,9 @@ export const rolloutHistory: Command = {
   name: 'history',
   usage: '(TYPE NAME | TYPE/NAME) [flags]',
   short: 'View rollout history',
-  help: 'List the versions a workload has had; with --revision, show the Pod template of one.',
+  help: 'List the revisions of a workload; with --revision, show the Pod template of one.',
   examples: ['kubectl rollout history deployment/web', 'kubectl rollout history deployment/web --revision=3'],
-  flags: { ...ROLLOUT_FLAGS, ...PRINT_FLAGS, revision: { kind: 'int64', help: 'Show this version in full.' } },
+  flags: { ...ROLLOUT_FLAGS, ...PRINT_FLAGS, revision: { kind: 'int64', help: 'Show the details of this revision.' } },
   run,
   complete: someTypesThenNames(['deployment', 'daemonset', 'statefulset']),
 }

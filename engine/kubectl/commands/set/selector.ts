@@ -64,7 +64,7 @@ export const setSelector: Command = {
     ...changeFlags('kubectl-set'),
     filename: { kind: 'stringSlice', short: 'f', help: 'A file with the objects to change.' },
     ...LOCAL_FLAG,
-    local: { kind: 'bool', help: 'Work on the file alone and ask no server.' },
+    local: { kind: 'bool', help: 'Operate on the file without contacting the server.' },
     ...RECORD_FLAG,
     recursive: { kind: 'bool', short: 'R', default: 'true', help: FILENAME_FLAGS('').recursive!.help },
     kustomize: { kind: 'string', hidden: true, help: '' },

@@ -73,7 +73,7 @@ export const logs: Verb = {
   flags: 'previous,p tail= since= timestamps,t',
   answer: (question) =>
     question.operands.length > 1
-      ? fail(question, 'the logs of one container are read at a time; flags stand before its id')
+      ? fail(question, 'logs takes one container ID; put flags before the ID')
       : forEach(logOf)(question),
 }
 

@@ -44,7 +44,7 @@ const choose: Step = (desk) => {
 const confirmed: Step = ({ flags, words }) =>
   flags.on('yes') || flags.on('force')
     ? {}
-    : { fails: `kubefold does not ask whether you are sure: kubeadm upgrade apply ${words[0]} --yes` }
+    : { fails: `kubefold does not prompt for confirmation; run kubeadm upgrade apply ${words[0]} --yes` }
 
 const targetOf = ({ notes }: Desk): string => notes.target ?? ''
 

@@ -12,11 +12,11 @@ function printed(name: string, ...args: readonly string[]): string {
   return run(`kubectl logs ${name}`).out
 }
 
-test('it says what it was called with', () => {
+test('entrypoint-tester prints its arguments', () => {
   expect(printed('words', 'entrypoint-tester', 'one', 'two')).toBe('[/agnhost entrypoint-tester one two]\n')
 })
 
-test('it says what a file looks like, and whose it is', () => {
+test('mounttest prints the content, mode and owner of a file', () => {
   expect(printed('files', 'mounttest', '--new_file_0660=/tmp/new', '--file_mode=/tmp', '--file_perm=/tmp/new')).toBe(
     'content of file "/tmp/new": mount-tester new file\n\nmode of file "/tmp": dtrwxrwxrwx\nperms of file "/tmp/new": -rw-rw----\n',
   )
@@ -27,7 +27,7 @@ test('it says what a file looks like, and whose it is', () => {
   expect(run("kubectl get pod nothing -o jsonpath='{.status.phase}'").out).toBe('Failed')
 })
 
-test('one server asks another, and says what it heard', () => {
+test('netexec /dial calls another server and returns the responses', () => {
   run(`kubectl run server --image=${IMAGE} -- netexec`)
   run(`kubectl run client --image=${IMAGE} -- netexec --http-port=80`)
   settle()
@@ -37,13 +37,13 @@ test('one server asks another, and says what it heard', () => {
   expect(run(`kubectl exec client -- ${dial(1)}`).out).toContain('connect: connection refused')
 })
 
-test('it writes as many lines as it was asked for', () => {
+test('logs-generator writes the requested number of lines', () => {
   const lines = printed('lines', 'logs-generator', '-t', '5', '-d', '2s').trimEnd().split('\n')
   expect(lines).toHaveLength(5)
   expect(lines[4]).toMatch(/^I\d{4} \d\d:\d\d:\d\d\.\d{6} +1 logs_generator\.go:76\] 4 (GET|POST|PUT) \/api\/v1\//)
 })
 
-test('a server is reached by UDP, and on the network of its machine', () => {
+test('netexec is reachable over UDP and on the host network', () => {
   run(`kubectl run apart --image=${IMAGE} -- netexec`)
   const overrides = JSON.stringify({ spec: { hostNetwork: true } })
   run(`kubectl run host --image=${IMAGE} --overrides='${overrides}' -- netexec --http-port=8090 --udp-port=8091`)
@@ -59,7 +59,7 @@ test('a server is reached by UDP, and on the network of its machine', () => {
   expect(run(`kubectl exec host -- curl -s http://${apart}:8080/hostname`).out).toBe('apart')
 })
 
-test('a stranger can tell that a token is from this cluster, and for whom', () => {
+test('issuer discovery validates the signature and audience of a token', () => {
   const judging = (name: string, audience: string) => `apiVersion: v1
 kind: Pod
 metadata: { name: ${name} }
@@ -83,7 +83,7 @@ spec:
   expect(verdict('wrong', 'friends')).toContain('expected audience "friends" got ["strangers"]')
 })
 
-test('it says over gRPC that it is well, until somebody makes it sick', () => {
+test('the gRPC liveness probe passes until /make-not-serving is called', () => {
   const probe = '{ grpc: { port: 5000 }, periodSeconds: 5, failureThreshold: 1 }'
   const container = `{ name: main, image: '${IMAGE}', args: [grpc-health-checking], livenessProbe: ${probe} }`
   const pod = `{ apiVersion: v1, kind: Pod, metadata: { name: speaker }, spec: { containers: [${container}] } }`

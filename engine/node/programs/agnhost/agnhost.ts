@@ -54,7 +54,7 @@ const COMMANDS = {
 } as Readonly<Record<string, NodeProgram>>
 
 const unknown = (name: string): NodeProgram => ({
-  run: () => [null, { stderr: `Error: kubefold's agnhost does not know the command "${name}"\n`, exit: 1 }],
+  run: () => [null, { stderr: `Error: kubefold's agnhost does not support the command "${name}"\n`, exit: 1 }],
 })
 
 export const agnhost: NodeProgram = {

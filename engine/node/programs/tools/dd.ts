@@ -56,7 +56,7 @@ const records = (bytes: number, block: number): string => `${Math.floor(bytes / 
 export function dd(host: NodeHost, { argv, directory }: CommandHost): Finished {
   const wanted = Object.fromEntries(argv.slice(1).map((word) => word.split(/=(.*)/s, 2))) as Record<string, string>
   if (!wanted.if || !wanted.of)
-    return { err: 'dd: kubefold models only copying between files: say if= and of=\n', code: 1 }
+    return { err: 'dd: kubefold models only copying between files: specify if= and of=\n', code: 1 }
   const files = host.files()
   const block = bytesOf(wanted.bs ?? '512')
   const from = absolutePath(directory, wanted.if)
@@ -70,7 +70,7 @@ export function dd(host: NodeHost, { argv, directory }: CommandHost): Finished {
   const room = to === '/dev/null' ? Number.POSITIVE_INFINITY : roomAt(host, to)
   const copied = Math.min(asked, room)
   if (copied === Number.POSITIVE_INFINITY)
-    return { err: `dd: kubefold does not model copying without an end: say count=\n`, code: 1 }
+    return { err: `dd: kubefold does not model unbounded copies: specify count=\n`, code: 1 }
   const problem = to === '/dev/null' ? undefined : files.write(to, source.text.slice(0, copied), undefined, copied)
   if (isProblem(problem)) return { err: `dd: can't open '${wanted.of}': ${problem.problem}\n`, code: 1 }
   const isFull = copied < asked

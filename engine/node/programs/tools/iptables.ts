@@ -50,7 +50,7 @@ function list(chains: Chains, names: readonly string[], listing: Listing): Finis
   const unlisted = names.find((chain) => chains[chain]?.some(({ text }) => text !== undefined))
   if (unlisted) return refuse(`kubefold shows the rules of ${unlisted} only with -S`)
   const out = names.map((chain) => listChain(chains, chain, listing)).join('\n')
-  return listing.isVerbose ? { out, err: 'iptables: kubefold counts no packets\n' } : { out }
+  return listing.isVerbose ? { out, err: 'iptables: kubefold does not count packets\n' } : { out }
 }
 
 function show(host: NodeHost, words: readonly string[]): Finished {
@@ -74,7 +74,7 @@ export function iptables(host: NodeHost, argv: readonly string[]): Finished {
   if (!mayUse(host, 'NET_ADMIN'))
     return refuse('Could not fetch rule set generation id: Permission denied (you must be root)', 4)
   const unknown = words.find((word) => isFlag(word) && !MODELLED.includes(word))
-  if (unknown) return refuse(`kubefold does not model ${unknown}; rules are read here, with -L or -S`)
+  if (unknown) return refuse(`kubefold does not model ${unknown}; only -L and -S are supported`)
   if (words.includes('-L') || words.includes('-S')) return show(host, words)
   return refuse("no command specified\nTry `iptables -h' or 'iptables --help' for more information.")
 }

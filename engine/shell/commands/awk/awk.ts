@@ -89,7 +89,7 @@ function assign(machine: Machine, target: Expression, value: Value): Value {
     if (target.name === '$0') splitFields(machine, textOf(value))
   } else if (target.is === 'field') setField(machine, numberOf(evaluate(machine, target.index)), value)
   else if (target.is === 'element') arrayOf(machine, target.name).set(keyOf(machine, target.index), value)
-  else throw problem('syntax error at source line 1: assignment to what is no variable')
+  else throw problem('syntax error at source line 1: invalid assignment target')
   return value
 }
 
@@ -141,7 +141,7 @@ function binary(machine: Machine, { operator, left, right }: Extract<Expression,
 }
 
 function evaluate(machine: Machine, expression: Expression): Value {
-  if (++machine.steps > MOST_STEPS) throw problem('this program runs on and on; it was stopped')
+  if (++machine.steps > MOST_STEPS) throw problem('program stopped: step limit exceeded')
   switch (expression.is) {
     case 'number':
     case 'text':
@@ -442,7 +442,7 @@ function runProgram(input: string, host: CommandHost): Finished {
   } catch (thrown) {
     const { awk } = thrown as Partial<AwkProblem>
     if (awk === undefined && !(thrown instanceof SyntaxError)) throw thrown
-    return { out: machine.out, err: `awk: ${awk ?? 'this regular expression cannot be read'}\n`, code: 2 }
+    return { out: machine.out, err: `awk: ${awk ?? 'invalid regular expression'}\n`, code: 2 }
   }
 }
 
@@ -457,7 +457,7 @@ const needsInput = (host: CommandHost): boolean => {
 const REMEMBERS = /BEGIN|END|NR|\+\+|--|[^=!<>]=[^=]|\[|getline|exit|,\s*\//
 
 export const awk = streaming(
-  afterInput(needsInput, runProgram, "Do something with each line: awk '{print $1}'.") as Command,
+  afterInput(needsInput, runProgram, "Run a program on each input line: awk '{print $1}'.") as Command,
   {
     isLineByLine: (host) => {
       const args = argumentsOf(host)

@@ -287,7 +287,7 @@ function parseArguments(cursor: Cursor, end: string): readonly Expression[] {
 function parseGrouped(cursor: Cursor): Expression {
   const inside = parseArguments(cursor, ')')
   if (take(cursor, 'in')) return { is: 'in', index: inside, name: cursor.tokens[cursor.at++]!.text }
-  if (inside.length !== 1) throw problem('syntax error at source line 1: a list in brackets')
+  if (inside.length !== 1) throw problem('syntax error at source line 1: unexpected list in parentheses')
   return inside[0]!
 }
 

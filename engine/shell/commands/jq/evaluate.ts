@@ -455,6 +455,6 @@ const RULES: Rules = {
 }
 
 export function evaluate(filter: Filter, scope: Scope, spot: Spot, emit: Emit): void {
-  if (++scope.session.steps > MOST_STEPS) throw problem('this program runs on and on; it was stopped')
+  if (++scope.session.steps > MOST_STEPS) throw problem('program stopped: step limit exceeded')
   ;(RULES[filter.is] as Rule<Filter['is']>)(filter, scope, spot, emit)
 }

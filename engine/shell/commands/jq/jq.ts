@@ -199,7 +199,7 @@ function runOn(run: Run, value: Json, place: string): void {
     if (isProblem(thrown)) {
       const said = typeof thrown.jq === 'string' ? `: ${thrown.jq}` : ` (not a string): ${write(thrown.jq)}`
       run.err += `jq: error (at ${place})${said}\n`
-    } else if (thrown instanceof RangeError) run.err += `jq: error (at ${place}): the program calls itself too deeply\n`
+    } else if (thrown instanceof RangeError) run.err += `jq: error (at ${place}): maximum recursion depth exceeded\n`
     else throw thrown
     run.code = 5
   }
@@ -251,8 +251,8 @@ const exitCode = ({ options, code, last }: Run): number => {
 
 const HELP =
   'Usage:\tjq [options] <jq filter> [file...]\n\tjq [options] -n <jq filter>\n\n' +
-  'Options: -c one line each, -r texts without quotes, -n no input, -s all inputs as one array, -R lines as texts,\n' +
-  '-S keys in order, -j no line ends, -e exit by the last value, --arg NAME TEXT, --argjson NAME JSON,\n' +
+  'Options: -c compact output, -r raw strings, -n null input, -s all inputs as one array, -R lines as strings,\n' +
+  '-S sort keys, -j no newlines, -e exit status from the last output, --arg NAME TEXT, --argjson NAME JSON,\n' +
   '--rawfile NAME FILE, --slurpfile NAME FILE, --tab, --indent N.\n'
 
 function runJq(input: string, host: CommandHost): Finished {
@@ -290,4 +290,4 @@ function needsInput(host: CommandHost): boolean {
   return !options.flags.has('n') || /\binputs?\b/.test(program)
 }
 
-export const jq = afterInput(needsInput, runJq, 'Take JSON apart: jq -r FILTER.') as Command
+export const jq = afterInput(needsInput, runJq, 'Filter and transform JSON: jq -r FILTER.') as Command

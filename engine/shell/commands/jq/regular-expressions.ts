@@ -17,7 +17,7 @@ function expressionOf(pattern: Json, flags: Json): RegExp {
   try {
     return new RegExp((pattern as string).slice(inline?.[0].length ?? 0), `dgu${ignoresCase ? 'i' : ''}`)
   } catch {
-    throw problem(`Regex failure: ${String(pattern)} is no expression that is understood here`)
+    throw problem(`Regex failure: ${String(pattern)} is invalid or not supported by kubefold`)
   }
 }
 

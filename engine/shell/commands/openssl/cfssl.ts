@@ -174,7 +174,7 @@ function run(input: string, host: CommandHost): Finished {
 export const cfssl = afterInput(
   (host) => Object.hasOwn(COMMANDS, host.argv[1] ?? '') && host.argv[1] !== 'version' && operandOf(host) === '-',
   run,
-  'Ask for certificates and sign them, in JSON: cfssl gencert … | cfssljson -bare NAME',
+  'Generate CSRs and sign certificates: cfssl gencert … | cfssljson -bare NAME',
 ) as Command
 
 const ENDINGS: Readonly<Record<string, string>> = { cert: '.pem', csr: '.csr', key: '-key.pem' }
@@ -192,5 +192,5 @@ export const cfssljson = afterInput(
     )
     return kept.find(({ err }) => err) ?? {}
   },
-  'Make files of what cfssl answers.',
+  'Write the JSON output of cfssl to PEM files.',
 ) as Command

@@ -43,5 +43,5 @@ const answer = (input: string, host: CommandHost): Finished => {
 export const openssl = afterInput(
   (host) => READING[host.argv[1] ?? '']?.(host) === true,
   answer,
-  'Make certificates: openssl req -x509 -nodes -subj /CN=NAME -keyout KEY -out CERT',
+  'Create certificates: openssl req -x509 -nodes -subj /CN=NAME -keyout KEY -out CERT',
 ) as Command

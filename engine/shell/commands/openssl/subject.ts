@@ -69,9 +69,7 @@ export function askedIn(host: CommandHost): Asked | Finished {
   const subject =
     line === undefined ? subjectOf(Object.entries(sections[req.distinguished_name ?? ''] ?? {})) : inLine(line)
   if (subject.length === 0)
-    return fail(
-      'openssl: kubefold asks no questions: say for whom with -subj /O=GROUP/CN=NAME, or in a file for -config',
-    )
+    return fail('openssl: kubefold does not prompt for a subject: pass -subj /O=GROUP/CN=NAME or a -config file')
   const wanted = EXTENSIONS.flatMap((name) => sections[req[name] ?? '']?.subjectAltName ?? [])
   const added = (valueOf(host, '-addext') ?? '').replace(/^subjectAltName\s*=\s*/, '')
   return { subject, names: alternativeNames(wanted[0] ?? added, sections) }

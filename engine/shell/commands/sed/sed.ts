@@ -127,7 +127,7 @@ export const sed = streaming(
       )
     },
     run,
-    'Edit lines as they pass: sed s/a/b/, sed -n 2,5p, sed /x/d.',
+    'Edit a stream of lines: sed s/a/b/, sed -n 2,5p, sed /x/d.',
   ) as Command,
   {
     isLineByLine: (host) => {
