@@ -1,6 +1,6 @@
 /**
- * What the columns of tables are about, as the API server says it beside their names: the words of a field, or a sentence of the table's own.
- * kubectl never shows them; whoever reads tables over HTTP gets them.
+ * The descriptions of Table columns, which the API server returns in columnDefinitions. kubectl does not show them, but
+ * other HTTP clients see them.
  *
  * Upstream: pkg/printers/internalversion/printers.go
  */
@@ -9,7 +9,7 @@ import { lendColumnTexts } from '../engine/api/table.ts'
 
 type Texts = Readonly<Record<string, string>>
 
-/** A field is named with its type. */
+/** Each value is either a description or a `group.version.Type.field` whose description is used. */
 const COMMON: Texts = {
   Name: 'meta.v1.ObjectMeta.name',
   Age: 'meta.v1.ObjectMeta.creationTimestamp',
@@ -18,7 +18,7 @@ const COMMON: Texts = {
   Images: 'Images referenced by each container in the template.',
 }
 
-/** Of both groups. */
+/** Shared by core and events.k8s.io Events. */
 const EVENT: Texts = {
   'Last Seen': 'core.v1.Event.lastTimestamp',
   Type: 'core.v1.Event.type',
@@ -284,7 +284,7 @@ const OWN: Readonly<Record<string, Texts>> = {
 
 const FIELD = /^([a-z]+\.v\d\.\w+)\.(\w+)$/
 
-/** What is said of a field's values stays behind, and that the role of a binding never changes. */
+/** Strips enum value lists and the immutability note of roleRef, which upstream's columns omit. */
 const LEFT_BEHIND = /\n\nPossible enum values:[\s\S]*|(?<=return an error\.) This field is immutable\.$/
 
 const fieldText = (type: string, field: string): string => (descriptionOf(type, field) ?? '').replace(LEFT_BEHIND, '')

@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { fetchAtOnce } from './internet.ts'
 
-/** In a thread of its own, for whoever fetches waits. */
+/** The server runs in a worker thread, because the fetch blocks the main one. */
 const SERVER = `
 const { createServer } = require('node:http')
 const { parentPort } = require('node:worker_threads')

@@ -1,7 +1,4 @@
-/**
- * The internet for somebody at the terminal of `kubefold shell`. The engine waits for nothing, so the page is fetched by a program of its
- * own, which ends before the engine goes on.
- */
+/** Internet access for `kubefold shell`. The engine is synchronous, so URLs are fetched in a blocking child process. */
 import { spawnSync } from 'node:child_process'
 import { lendInternet, type Page } from '../engine/cluster/internet.ts'
 

@@ -1,14 +1,14 @@
-/** What V8 takes for granted of most programs, and is not so of this one. Nothing here changes a result. */
+/** V8 flags tuned for this workload. They affect only performance. */
 import { setFlagsFromString } from 'node:v8'
 
 export function tuneV8(): void {
-  // Every fact makes a new world, and the old one is soon nobody's. V8 takes what once lasted for lasting, and puts the like of it where it
-  // is cleared away late, together with all that hangs on it.
+  // Every fact creates a new world and the old one soon becomes garbage. Pretenuring would allocate such objects in the
+  // old generation, where they are collected late.
   setFlagsFromString('--no-allocation-site-pretenuring')
-  // The little that is left is cleared away faster by one thread than by several.
+  // Few objects survive a scavenge, so one thread is faster than several.
   setFlagsFromString('--no-parallel-scavenge')
-  // Objects of every kind pass through the same functions. Where V8 has met more than four forms it would look each field up by its name.
+  // Objects of every kind pass through the same functions, which would go megamorphic at the default of four shapes.
   setFlagsFromString('--max-valid-polymorphic-map-count=24')
-  // Time goes evenly into some hundred functions: built into one another they take longer to compile, and run no faster.
+  // Time is spread over hundreds of functions, so more inlining slows compilation without speeding them up.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=300')
 }

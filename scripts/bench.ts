@@ -78,8 +78,6 @@ export interface Goal {
   readonly measure: (sizes: Sizes, onProgress: OnProgress) => Promise<Measured>
 }
 
-// ---- children ----
-
 /** The last line that a child prints is one JSON object of figures. */
 function figuresOf(name: string, out: string): Figures {
   const last = out
@@ -180,8 +178,6 @@ async function bestOf(sides: readonly Side[], { rounds }: Sizes, onProgress: OnP
   for (const [index, { name }] of missing.entries()) known.set(name, best[index]!)
   return sides.map(({ name }) => known.get(name)!)
 }
-
-// ---- goals ----
 
 const inSeconds = (millis: number): string => `${(millis / 1000).toFixed(1)} s`
 
@@ -300,8 +296,6 @@ const GOALS: readonly Goal[] = [
   },
   ...CHECK_GOALS,
 ]
-
-// ---- the report ----
 
 const meets = ({ better }: Goal, value: number, bound: number): boolean =>
   better === 'lower' ? value <= bound : value >= bound

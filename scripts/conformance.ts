@@ -26,8 +26,6 @@ function suiteAt(path: string | undefined): string | undefined {
   return existsSync(binary) ? binary : undefined
 }
 
-// ---- the cluster ----
-
 const STARTED_WITHIN_SECONDS = 120
 
 interface Served {
@@ -50,8 +48,6 @@ async function startServer(folder: string, args: ParsedArgs): Promise<Served> {
   }
   return { kubeconfig, stop: () => void server.kill() }
 }
-
-// ---- which specs ----
 
 const MOST_LISTED = 64 * 1024 * 1024
 
@@ -88,8 +84,6 @@ const share = (titles: readonly string[], count: number): readonly (readonly str
   Array.from({ length: count }, (_, part) => titles.filter((_title, at) => at % count === part)).filter(
     (part) => part.length > 0,
   )
-
-// ---- running ----
 
 export interface Result {
   readonly passed: number

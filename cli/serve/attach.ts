@@ -1,6 +1,6 @@
 /**
- * `kubectl attach`, and `kubectl run -it` after it: what the first process of a container prints from now on, and, where the container has
- * an open input, what is typed at it.
+ * The attach stream, for `kubectl attach` and `kubectl run -it`. It relays new output of the container's main process,
+ * and forwards stdin if the container has it open.
  *
  * Upstream: pkg/kubelet/server, staging/src/k8s.io/kubelet/pkg/cri/streaming
  */
@@ -22,7 +22,6 @@ const containerIn = (live: LiveWorld, { namespace, pod, container }: KubeletQues
     ({ name }) => name === container,
   )
 
-/** What is in the log by now. */
 function printedOf(live: LiveWorld, question: KubeletQuestion): string {
   const text = logText(live.now(), question, {})
   return isStatus(text) ? '' : text

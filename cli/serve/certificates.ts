@@ -1,6 +1,6 @@
 /**
- * The certificates of a served cluster, made anew at each start: an authority, the server's own, and the administrator's, by which kubectl
- * says who it is.
+ * The certificates of a served cluster, generated at each start: a CA, a serving certificate and the administrator's
+ * client certificate.
  *
  * Upstream: cmd/kubeadm/app/phases/certs
  */
@@ -89,7 +89,9 @@ export async function makeCertificates(): Promise<Certificates> {
   return { authority, server, administrator }
 }
 
-/** Whom a certificate that our authority signed names: its common name, and a group for each organization. */
+/**
+ * The user of a verified client certificate: the common name is the user name, and the organizations are the groups.
+ */
 export function userOfCertificate({ subject }: PeerCertificate): User | undefined {
   if (!subject?.CN) return undefined
   const { CN, O: organizations = [] } = subject as { readonly CN: string | string[]; readonly O?: string | string[] }

@@ -1,4 +1,9 @@
-/** The streams that share one WebSocket: the first byte of each message says which one it belongs to. Upstream: apimachinery/pkg/util/remotecommand */
+/**
+ * The channel protocol that multiplexes streams over one WebSocket. The first byte of each message is the channel
+ * number.
+ *
+ * Upstream: apimachinery/pkg/util/remotecommand
+ */
 import type { WebSocket } from 'ws'
 
 export const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const
@@ -9,11 +14,11 @@ export function sendOn(connection: WebSocket, channel: number, text: string, enc
   if (text) connection.send(Buffer.concat([Buffer.from([channel]), Buffer.from(text, encoding)]))
 }
 
-/** A terminal goes to the next line, and back to its beginning. */
+/** Converts line feeds to CRLF for a TTY. */
 export const shown = (text: string, isTerminal: boolean): string =>
   isTerminal ? text.replaceAll(/\r?\n/g, '\r\n') : text
 
-/** How a command ended, as the last message of its stream tells it. */
+/** The Status that reports the exit code on the error channel. */
 function endStatus(code: number) {
   if (code === 0) return { metadata: {}, status: 'Success' }
   return {
@@ -27,7 +32,7 @@ function endStatus(code: number) {
 
 const NORMAL = 1000
 
-/** Clients that offer only this one hear of failures alone, and in words. */
+/** The original protocol, which reports only failures, as plain text. */
 export const OLDEST_PROTOCOL = 'channel.k8s.io'
 
 function endText({ protocol }: WebSocket, code: number): string {

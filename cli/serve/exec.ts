@@ -1,8 +1,8 @@
 /**
- * A command in a container, by WebSocket: a session of the machine, whose output is sent as it grows and whose input is typed as it comes.
+ * The exec stream: connects a WebSocket to a session in a container.
  *
  * Upstream: staging/src/k8s.io/kubelet/pkg/cri/streaming/remotecommand
- * Left out: the size of the terminal.
+ * Left out: terminal resizing.
  */
 import type { WebSocket } from 'ws'
 import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
@@ -15,10 +15,10 @@ import type { LiveWorld } from '../live-world.ts'
 import { CHANNEL, type Encoding, endStream, sendOn, shown } from './channels.ts'
 import { listenToClient } from './typing.ts'
 
-/** The server met something that it did not expect. */
+/** The WebSocket close code for an internal error. */
 const BROKE = 1011
 
-/** An archive, which is how files are copied, is bytes: one character each. */
+/** `kubectl cp` streams a tar archive, which is binary: one character per byte. */
 const encodingOf = (command: readonly string[]): Encoding => (/(^| )tar /.test(command.join(' ')) ? 'latin1' : 'utf8')
 
 let opened = 0

@@ -1,6 +1,6 @@
 /**
- * One request after another from the network to the world's API server and back. Whatever comes in, the world goes on: what cannot be
- * understood is refused with a Status, and a client that goes away takes nothing with it.
+ * The HTTP request handler, which passes requests to the simulated API server one at a time. Bad input gets a Status
+ * error, and neither that nor a client disconnect affects the simulation.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { TLSSocket } from 'node:tls'
@@ -24,7 +24,7 @@ export interface Gate {
   readonly tokens: ReadonlyMap<string, User>
 }
 
-/** Whom the connection identifies, by its certificate or by a token of the file; the cluster knows the tokens it gave out. */
+/** Authenticates by client certificate or static token. The API server handles the tokens that it issued itself. */
 export function userOf({ socket, headers }: IncomingMessage, tokens: Gate['tokens']): User | undefined {
   const tls = socket as TLSSocket
   const certified = tls.authorized ? userOfCertificate(tls.getPeerCertificate()) : undefined
@@ -32,15 +32,15 @@ export function userOf({ socket, headers }: IncomingMessage, tokens: Gate['token
   return certified ?? (token === undefined ? undefined : tokens.get(token))
 }
 
-/** What the server answered, and what it would have asked a kubelet. */
+/** The API server's response, and the request that it would proxy to a kubelet. */
 export interface Answered {
   readonly response: HttpResponse
   readonly question?: KubeletQuestion
-  /** The world that he asked about: while he is being answered, time goes on. */
+  /** The world at the time of the request. The live world may advance while the response is sent. */
   readonly seen?: World
 }
 
-/** The kubelet's part of the answer: a log's text, or whether a stream may be opened. */
+/** The kubelet's side of a request: the log text, or whether a stream can be opened. */
 function kubeletAnswer(world: World, question: KubeletQuestion): string | Status {
   if (question.door === 'log') return logText(world, question, logOptions(question, world))
   return unreachable(world, question) ?? ''
@@ -82,7 +82,7 @@ const notUpgraded = (): Status => failure(400, 'BadRequest', 'Upgrade request re
 
 const LINGER = 30_000
 
-/** The rest of a body that is too long is thrown away for a while: who is cut off while sending never hears why. */
+/** Drains an oversized body for a while, because a client that is cut off while sending never reads the error. */
 function refuseRest(incoming: IncomingMessage, outgoing: ServerResponse): void {
   incoming.resume()
   const timer = setTimeout(() => incoming.destroy(), LINGER).unref()

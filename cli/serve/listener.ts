@@ -1,6 +1,4 @@
-/**
- * The socket on loopback: TLS with the cluster's own certificates, and clear words for those who speak plain HTTP or nothing known.
- */
+/** The loopback listener. It serves TLS with the cluster's certificates, and answers plain HTTP with an error. */
 import { createServer as createHttps } from 'node:https'
 import { type AddressInfo, createServer as createPlain, type Socket } from 'node:net'
 import type { Certificates } from './certificates.ts'
@@ -41,7 +39,7 @@ function secureServer(gate: Gate, { authority, server }: Certificates) {
   return secure
 }
 
-/** Looks at the first byte only, and lets the TLS server have the socket as if it had come to it. */
+/** Peeks at the first byte, and hands TLS connections to the HTTPS server. */
 function greet(socket: Socket, secure: ReturnType<typeof secureServer>): void {
   socket.on('error', () => {})
   socket.once('data', (first: Buffer) => {

@@ -5,13 +5,13 @@ import { cluster, seconds, type World } from '../../engine/index.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { tellLog } from './logs.ts'
 
-/** A world whose time goes on by `pace` whenever somebody looks, as it does on a busy machine. */
+/** A world that advances by `pace` on every read, as on a slow computer. */
 function hasty(start: World, pace: number): Pick<LiveWorld, 'now'> {
   let world = start
   return { now: () => (world = run(world, world.now + pace)) }
 }
 
-/** Everything that is told, with news for the reader until the log ends. */
+/** Follows a log to its end and returns everything that was written. */
 function toldOf(question: KubeletQuestion, seen: World, pace: number): string {
   let text = ''
   let isOver = false

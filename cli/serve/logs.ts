@@ -1,4 +1,4 @@
-/** A container's log over HTTP: all of it at once, or, followed, what is printed from then on until the container ends. */
+/** Serves container logs over HTTP, either once or followed until the container exits. */
 import type { ServerResponse } from 'node:http'
 import { isStatus } from '../../engine/api/status.ts'
 import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
@@ -11,7 +11,7 @@ import type { LiveWorld } from '../live-world.ts'
 
 const HEADERS = { 'Content-Type': 'text/plain', 'Cache-Control': 'no-cache, private' }
 
-/** A container that has ended prints no more, and neither does one whose Pod is gone. */
+/** False once the container has exited or its Pod is gone. */
 export function isRunning(world: World, question: KubeletQuestion): boolean {
   const machine = getSorted(world.machines, question.node)
   const record = machine && recordIn(machine, uidOf(world, question))
@@ -20,7 +20,7 @@ export function isRunning(world: World, question: KubeletQuestion): boolean {
   )
 }
 
-/** Where a log goes: an answer of HTTP, or a WebSocket. */
+/** The destination of a log: an HTTP response or a WebSocket. */
 export interface Reader {
   readonly write: (text: string) => void
   readonly end: () => void
@@ -32,7 +32,7 @@ function textIn(world: World, question: KubeletQuestion, options: LogOptions): s
   return isStatus(text) ? '' : text
 }
 
-/** First what the options select of the log as it was when it was asked for, then everything that came after. */
+/** Sends the log as of the request, then any later output if following. */
 export function tellLog(reader: Reader, question: KubeletQuestion, seen: World, live: LiveWorld): void {
   const selected = logOptions(question, seen)
   const first = textIn(seen, question, selected)

@@ -1,9 +1,9 @@
 /**
- * `kubectl port-forward`: for each connection to the client's own port a pair of streams, one for bytes and one for what went wrong. Behind
- * the bytes is the web server that listens on that port in the Pod.
+ * `kubectl port-forward`. Each forwarded connection has a data stream and an error stream; the data goes to the HTTP
+ * server on that port in the Pod.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/portforward, pkg/kubelet/portforward
- * Left out: servers that do not speak HTTP: one can connect to them, and they stay silent.
+ * Left out: non-HTTP servers, which accept connections but send nothing.
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
@@ -25,7 +25,7 @@ interface Target {
   readonly port: number
 }
 
-/** Header names as they were written, in pairs. */
+/** Pairs up raw headers, preserving their case. */
 const pairsOf = (words: readonly string[]): HttpRequest['headers'] =>
   words.flatMap((name, at) => (at % 2 === 0 ? [[name, words[at + 1]!] as const] : []))
 
@@ -47,7 +47,7 @@ const refusal = (port: number, { pod }: KubeletQuestion): string =>
 
 export function runPortForward(connection: WebSocket, question: KubeletQuestion, live: LiveWorld): void {
   const [machine, pod] = [question.node, uidOf(live.now(), question)]
-  /** By the number that the client gives a connection. */
+  /** The error streams, by request ID. */
   const complaints = new Map<string, Duplex>()
 
   function connect(bytes: Duplex, port: number, complaint: Duplex | undefined): void {

@@ -1,4 +1,4 @@
-/** The door that a real kubectl uses, spoken to as kubectl does: over TLS, with a certificate or a token. */
+/** Tests `kubefold serve` as kubectl uses it: over TLS, with a client certificate or a token. */
 import { request as httpRequest, type IncomingMessage } from 'node:http'
 import { request as httpsRequest, type RequestOptions } from 'node:https'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -163,7 +163,7 @@ const exec = (name: string, command: readonly string[], stdin?: string): Promise
     stdin,
   )
 
-/** What came on each channel, by number. */
+/** Opens a stream and collects the text of each channel. */
 function stream(door: string, parameters: readonly string[], stdin?: string): Promise<Said> {
   const query = [...parameters, 'stdout=1', 'stderr=1', ...(stdin === undefined ? [] : ['stdin=true'])]
   const socket = socketAt(`${door}?${query.join('&')}`, 'v5.channel.k8s.io')

@@ -11,7 +11,7 @@ const number = (value: number): Buffer => {
 const words = (...texts: readonly string[]): Buffer =>
   Buffer.concat(texts.flatMap((text) => [number(text.length), Buffer.from(text)]))
 
-/** How a client opens its first stream. */
+/** Builds the client's first SYN_STREAM frame. */
 function opening(id: number, headers: Readonly<Record<string, string>>): Buffer {
   const block = Buffer.concat([number(Object.keys(headers).length), words(...Object.entries(headers).flat())])
   const packed = deflateSync(block, { dictionary, finishFlush: constants.Z_SYNC_FLUSH })
@@ -39,7 +39,7 @@ test('a stream is opened, bytes go both ways, and each side ends its half', asyn
     number(1),
     number(0x01000000),
   ])
-  // Messages do not end where frames do.
+  // Message boundaries do not align with frames.
   for (let at = 0; at < whole.length; at += 7) take(whole.subarray(at, at + 7))
   await expect.poll(() => Buffer.concat(sent).toString('latin1')).toContain('data 80: hello')
   expect(sent[0]!.subarray(0, 4)).toEqual(Buffer.from([0x80, 3, 0, 2]))

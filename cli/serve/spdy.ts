@@ -1,15 +1,14 @@
 /**
- * SPDY/3.1, the older way to have many streams on one connection, as far as Kubernetes' clients still speak it: they open streams, and
- * bytes go both ways on each. Each side may end its half.
+ * The subset of SPDY/3.1 that Kubernetes clients use: client-initiated bidirectional streams with half-close.
  *
- * Upstream: github.com/moby/spdystream, the SPDY protocol's draft 3.1
- * Left out: flow control, priorities, streams that the server opens.
+ * Upstream: github.com/moby/spdystream, SPDY draft 3.1
+ * Left out: flow control, priorities, server-initiated streams.
  */
 import { Duplex } from 'node:stream'
 import { constants, inflateSync } from 'node:zlib'
 
 export interface SpdyStream {
-  /** Names in lower case. */
+  /** Header names are lower case. */
   readonly headers: ReadonlyMap<string, string>
   readonly duplex: Duplex
 }
@@ -25,13 +24,13 @@ function sized(text: string): Buffer {
   return Buffer.concat([length, Buffer.from(text)])
 }
 
-/** Both sides know these texts before the first header is sent. */
+/** The zlib dictionary for headers, defined by the protocol. */
 export const dictionary = Buffer.concat([
   ...WORDS.split(' ').map((word) => sized(word.replace('_', ' '))),
   Buffer.from(REST),
 ])
 
-/** All headers of a connection are one compressed text: what was read before is needed to read on. */
+/** All header blocks of a connection form one zlib stream, so earlier blocks are needed to decode later ones. */
 function headerReader(): (block: Buffer) => ReadonlyMap<string, string> {
   let [compressed, told] = [Buffer.alloc(0), 0]
   return (block) => {
@@ -67,14 +66,14 @@ function frame(first: number, flags: number, body: Buffer): Buffer {
 
 const control = (type: number, body: Buffer): Buffer => frame(((CONTROL << 16) | type) >>> 0, 0, body)
 
-/** The number nought, written as it is, and an empty block that tells the reader not to wait for more. */
+/** A header count of zero in a stored deflate block, followed by a sync flush. */
 const NO_HEADERS = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff])
-/** How a compressed text begins. */
+/** The zlib stream header. */
 const ZLIB = Buffer.from([0x78, 1])
 
 const LENGTH = 0xffffff
 
-/** Reads what comes, and calls for each stream that is opened. */
+/** Starts a session that calls `onStream` for each new stream. Returns the function that consumes incoming bytes. */
 export function speakSpdy(
   send: (bytes: Buffer) => void,
   onStream: (stream: SpdyStream) => void,

@@ -1,12 +1,12 @@
 /**
- * What a terminal does with keys before a program sees them: it shows them, lets one take back the last, and hands over whole lines.
+ * A minimal TTY line discipline: echo, line editing and line buffering.
  *
- * Left out: every key but return, backspace, ctrl-C, ctrl-D and ctrl-U; programs that want each key at once.
+ * Left out: control keys other than Enter, Backspace, Ctrl-C, Ctrl-D and Ctrl-U; raw mode.
  */
 import { END_OF_INPUT, INTERRUPT } from '../../engine/std/control-keys.ts'
 
 export interface TerminalSide {
-  /** A line, with its end, goes to the program. */
+  /** Sends input to the program. */
   readonly type: (text: string) => void
   readonly echo: (text: string) => void
 }

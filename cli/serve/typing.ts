@@ -1,4 +1,4 @@
-/** What a client types into a container: line by line from a terminal, as it comes from a pipe. */
+/** Forwards a client's stdin to a container: line by line with a TTY, and unbuffered otherwise. */
 import { StringDecoder } from 'node:string_decoder'
 import type { WebSocket } from 'ws'
 import { END_OF_INPUT } from '../../engine/std/control-keys.ts'
@@ -7,14 +7,14 @@ import { newTerminalLine, type TerminalSide } from './terminal-line.ts'
 
 export interface Typing extends TerminalSide {
   readonly isTerminal: boolean
-  /** The program's input ends with the client's. */
+  /** Whether closing the client's stdin closes the program's. */
   readonly endsInput: boolean
   readonly encoding?: Encoding
 }
 
 export function listenToClient(connection: WebSocket, typing: Typing): void {
   const line = newTerminalLine(typing)
-  // A letter may come in two messages.
+  // A multibyte character may span two messages.
   const decoder = new StringDecoder(typing.encoding ?? 'utf8')
   let hasEnded = false
   const end = () => {

@@ -1,9 +1,9 @@
 /**
- * Streams into a container by WebSocket. In `exec` and `attach` the first byte of each message says which stream it belongs to, and the last message
- * tells how the command ended; `port-forward` has SPDY within the messages.
+ * WebSocket upgrades for exec, attach, port-forward and logs. Exec and attach use the channel protocol; port-forward
+ * tunnels SPDY.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/remotecommand, staging/src/k8s.io/apiserver/pkg/util/wsstream
- * Left out: SPDY without WebSocket, which clients before 1.31 speak; sub-protocols in base64.
+ * Left out: SPDY without WebSocket, which clients before 1.31 use; base64 subprotocols.
  */
 import type { IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
@@ -26,7 +26,7 @@ const BYTES = 'binary.k8s.io'
 
 const PROTOCOLS = ['v5.channel.k8s.io', 'v4.channel.k8s.io', OLDEST_PROTOCOL]
 
-/** The name has a letter in it that names of sub-protocols may not have, so it is called otherwise until the answer. */
+/** The slash is invalid in a WebSocket subprotocol name, so an alias is used until the response. */
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io'
 const TUNNEL_ALIAS = 'spdy-tunnel'
 
@@ -36,7 +36,7 @@ const sockets = new WebSocketServer({
     offered.has(TUNNEL_ALIAS) ? TUNNEL : ([...PROTOCOLS, BYTES].find((protocol) => offered.has(protocol)) ?? false),
 })
 
-/** An answer on a socket that HTTP has let go of. */
+/** Writes an HTTP response to a raw socket. */
 function writeResponse(socket: Socket, { code, body }: HttpResponse): void {
   const text = typeof body === 'string' ? body : `${JSON.stringify(body)}\n`
   socket.end(
@@ -49,7 +49,7 @@ const offeredBy = ({ headers }: IncomingMessage): readonly string[] =>
     .split(',')
     .map((offered) => offered.trim())
 
-/** A log is sent as it is, also to whoever names no protocol. */
+/** Logs are sent unframed, also to clients that offer no subprotocol. */
 const OF_DOORS: Readonly<Record<string, readonly string[]>> = { portforward: [TUNNEL], log: [BYTES, ''] }
 
 const protocolsFor = ({ door }: KubeletQuestion): readonly string[] => OF_DOORS[door] ?? PROTOCOLS
@@ -58,7 +58,7 @@ const isWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.
 
 const notModelled = (what: string): Status => badRequest(`${what} is not modelled by kubefold`)
 
-/** Why the stream is not opened. */
+/** Returns the error if the stream cannot be opened. */
 function refusal(incoming: IncomingMessage, question: KubeletQuestion): Status | undefined {
   if (!isWebSocket(incoming)) return notModelled('SPDY, which kubectl before 1.31 speaks,')
   const known = protocolsFor(question)

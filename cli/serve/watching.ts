@@ -1,6 +1,6 @@
 /**
- * A watch over HTTP: the response stays open, and each event is a line of JSON, or a frame of protobuf. A client that reads slowly is
- * waited for; it gets what it missed when it reads again, or is told that it is too late.
+ * Streams a watch over HTTP, as JSON lines or protobuf frames. With backpressure the watch pauses, and later catches up
+ * or expires.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go
  */
@@ -15,7 +15,7 @@ import type { LiveWorld } from '../live-world.ts'
 
 type Opened = NonNullable<HttpResponse['watch']>
 
-/** What has no protobuf form goes as JSON, so the whole stream does. */
+/** A stream uses protobuf only if its objects have a protobuf form. */
 const isBinary = ({ form }: Opened): boolean => form.mediaType === PROTOBUF_TYPE && form.transform === undefined
 
 function written(opened: Opened, { type, object }: ShownEvent): string {
@@ -26,7 +26,7 @@ function written(opened: Opened, { type, object }: ShownEvent): string {
 const contentType = (opened: Opened): string =>
   isBinary(opened) ? `${PROTOBUF_TYPE};stream=watch` : 'application/json'
 
-/** Watches that ask for bookmarks, or that end by themselves, are looked after even when nothing is written. */
+/** The polling interval that drives bookmarks and timeouts while nothing is written. */
 const LOOK_EVERY = 1000
 
 export function streamWatch(response: ServerResponse, answer: HttpResponse, live: LiveWorld): void {

@@ -1,4 +1,4 @@
-/** Between Node's HTTP and the engine's: bodies read within a limit, answers written in their form, compressed where that pays. */
+/** Converts between Node's HTTP objects and the engine's, with a body size limit and gzip compression. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { gzipSync } from 'node:zlib'
 import type { Draft } from '../../engine/api/object.ts'
@@ -7,7 +7,7 @@ import { MOST_BYTES, PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import { jsonText } from '../../engine/apiserver/http/json-text.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
 
-/** The body, or undefined when there is more of it than anyone may send; the rest is not kept. */
+/** Reads the body. Resolves to undefined if it exceeds the limit. */
 export function readBytes(request: IncomingMessage): Promise<Buffer | undefined> {
   return new Promise((resolve, reject) => {
     const pieces: Buffer[] = []
@@ -42,7 +42,7 @@ function bytesOf(request: IncomingMessage, response: HttpResponse): Buffer {
   return Buffer.from(jsonText(request.url ?? '/', request.headers['user-agent'], response.body as Draft))
 }
 
-/** Shorter answers go as they are, as upstream does. */
+/** As upstream, only larger responses are compressed. */
 const COMPRESSED_FROM = 128 * 1024
 
 export function sendResponse(request: IncomingMessage, response: ServerResponse, answer: HttpResponse): void {

@@ -1,4 +1,4 @@
-/** Amounts as objects hold them: canonical texts, compared and added without anyone looking inside. */
+/** Arithmetic and checks on resource quantities in their canonical string form. */
 import {
   addQuantities,
   compareQuantities,
@@ -29,15 +29,15 @@ export const isPositiveAmount = (amount: Amount): boolean => quantityOf(amount).
 
 const MOST_THOUSANDTHS = 2 ** 63
 
-/** As upstream looks at it: to a thousandth, and amounts that overflow in thousandths are not whole. */
+/** Upstream compares milli-values, so a quantity that overflows them is not an integer. */
 export function isWholeAmount(amount: Amount): boolean {
   const thousandths = milliValueOfQuantity(quantityOf(amount))
   return thousandths < MOST_THOUSANDTHS && thousandths % 1000 === 0
 }
 
 /**
- * Whether a part of a byte was asked for. Thousandths that overflow pass in powers of ten; in powers of two upstream looks at what is left
- * of them, which may be anything.
+ * Whether the quantity has a fractional byte. On milli-value overflow, decimal quantities pass, and binary ones depend
+ * on the wrapped int64, as upstream.
  */
 export function isFractionalAmount(amount: Amount): boolean {
   const quantity = quantityOf(amount)
@@ -46,13 +46,13 @@ export function isFractionalAmount(amount: Amount): boolean {
   return quantity.format === 'BinarySI' && BigInt.asIntN(64, BigInt(valueOfQuantity(quantity)) * 1000n) % 1000n !== 0n
 }
 
-/** Whether pages of this size add up to the amount. */
+/** Used to check hugepage sizes. */
 export function isMultipleOfAmount(amount: Amount, unit: Amount): boolean {
   const size = valueOfQuantity(quantityOf(unit))
   return size > 0 && valueOfQuantity(quantityOf(amount)) % size === 0
 }
 
-/** Nobody is given less than a thousandth: finer amounts are rounded up. */
+/** Rounds quantities up to milli precision. */
 export function roundedAmounts(amounts: Readonly<Record<string, Amount>>): Readonly<Record<string, Amount>> {
   let rounded: Record<string, Amount> | undefined
   for (const [name, amount] of Object.entries(amounts)) {

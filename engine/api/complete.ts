@@ -1,7 +1,6 @@
 /**
- * Gives objects that the cluster's own code wrote the form in which the store keeps them: fields that are always written come, as
- * empty as they are, and empty ones that never are go. Decoding does the same to what others write; here nothing has to be read, and
- * what stood in the object before is passed over at the cost of comparing pointers.
+ * Normalises objects from built-in components to their serialised form: always-present fields get their zero values and
+ * empty omitempty fields are dropped. Subtrees that are reference-equal to the previous version are skipped.
  *
  * Upstream: encoding/json/encode.go (omitempty), the json tags of staging/src/k8s.io/api
  */
@@ -13,16 +12,16 @@ type Complete = (value: unknown, before: unknown) => unknown
 
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
 
-/** So many items may have gone from a list in one place before the rest of it is looked at anew. */
+/** How far to look ahead in the old list for an item that moved after removals. */
 const GONE = 4
 
-/** Where in the list as it was an item stands, from `start` on; `start` when it is not there. */
+/** The item's index in the old list, or `start` if it is not found. */
 function placeIn(known: readonly unknown[], item: unknown, start: number): number {
   for (let at = start; at < start + GONE; at++) if (known[at] === item) return at
   return start
 }
 
-/** Items that come or go move the others, which are as complete as they were. */
+/** Items that only moved are already normalised. */
 function completeList(complete: Complete): Complete {
   return (value, before) => {
     if (!Array.isArray(value)) return value
@@ -55,7 +54,7 @@ function completeMap(complete: Complete): Complete {
   }
 }
 
-/** Undefined: there is nothing inside that could be incomplete. */
+/** Undefined for types that need no normalisation. */
 function completerOf(is: FieldType): Complete | undefined {
   if ('type' in is) return completeStruct(is.type)
   if ('scalar' in is) return undefined
@@ -77,7 +76,7 @@ interface Struct {
 
 const structs = new Map<TypeName, Struct>()
 
-/** Types hold each other in circles, so their members are looked up when first met. */
+/** Types are recursive, so members are resolved on first use. */
 function structOf(type: TypeName): Struct {
   const known = structs.get(type)
   if (known) return known
@@ -121,12 +120,12 @@ function completeStruct(type: TypeName): Complete {
 
 const completers = new Map<TypeName, Complete>()
 
-/** What was found complete before: thousands of Pods share the spec of their template. */
+/** Specs known to be normalised. Thousands of Pods share their template's spec. */
 const knownSpecs = new WeakSet<object>()
 
 const specOf = (object: object): object | undefined => (object as { readonly spec?: object }).spec
 
-/** The object as it is stored; the very same one where it lacks nothing. `before` is complete. */
+/** Returns the same reference if nothing changes. `before` must already be normalised. */
 export function complete<T extends object>(object: T, before: T | undefined, type: TypeName): T {
   const completer = completers.get(type) ?? completeStruct(type)
   completers.set(type, completer)

@@ -1,6 +1,6 @@
 /**
- * What a request's body is: JSON at all, of which kind and version, and whether the door it came to takes that. Only then
- * is it decoded. What is wrong is the message of a 400.
+ * Parses a request body, checks its kind and apiVersion against the endpoint, and decodes it. Errors are messages for a
+ * 400 response.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/json/{json,meta}.go,
  * staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,rest}.go
@@ -16,18 +16,18 @@ import type { Draft } from './object.ts'
 import type { CustomKind, TypeName } from './schema.ts'
 import { joinGroupVersion, kindOfObject, splitGroupVersion } from './schema-table.ts'
 
-/** What a door takes: its own kind when the body names none. */
+/** The kind that an endpoint accepts. It is also the default for a body that has none. */
 export interface Expected {
   readonly group: string
   readonly version: string
   readonly kind: string
   readonly type: TypeName
   readonly custom?: CustomKind
-  /** Another version that it takes as well. */
+  /** An older apiVersion that is also accepted. */
   readonly formerly?: string
 }
 
-/** A text as it came, or a value that never was one. */
+/** Raw text or an already parsed value. */
 export type Body = { readonly text: string } | { readonly value: unknown }
 
 export type DecodedBody =
@@ -41,7 +41,7 @@ interface Identity {
 
 const SCHEME = '"pkg/runtime/scheme.go:111"'
 
-/** Kinds that every group and version has beside its own. */
+/** Kinds that are registered in every group version. */
 const EVERYWHERE: Readonly<Record<string, string>> = {
   Status: 'v1.Status',
   DeleteOptions: 'v1.DeleteOptions',
@@ -57,7 +57,7 @@ const SUMMARY_LENGTH = 30
 
 const hexOf = (bytes: readonly number[]): string => bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')
 
-/** The beginning of a body, as errors show it: readable if it looks like JSON, else in hexadecimal digits. */
+/** The start of a body for error messages: as text if it looks like JSON, otherwise in hex. */
 export function summaryOf(text: string): string {
   if (text === '') return '<empty>'
   if (text.startsWith('{')) return text.length > SUMMARY_LENGTH ? `${text.slice(0, SUMMARY_LENGTH)} ...` : text
@@ -81,7 +81,7 @@ function wordFor(value: unknown): string {
   return word === 'boolean' ? 'bool' : word
 }
 
-/** Why kind and version cannot be read off this value. */
+/** The error from reading kind and apiVersion, if any. */
 function headProblem(value: unknown): string | undefined {
   if (value === null || value === undefined) return undefined
   if (wordFor(value) !== 'object') return `json: cannot unmarshal ${wordFor(value)} into Go value of type ${HEAD}`
@@ -91,19 +91,19 @@ function headProblem(value: unknown): string | undefined {
   return undefined
 }
 
-/** Why a value that was read out of `text` has neither kind nor version. */
+/** The same error as a full message, for a value parsed from `text`. */
 export function headRefusal(value: unknown, kind: string, text: string): string | undefined {
   const mistake = headProblem(value)
   return mistake && unrecognized({ kind }, `couldn't get version/kind; json parse error: ${mistake}`, text)
 }
 
-/** What is not built in must say what it is. */
+/** Custom resources must specify kind and apiVersion. */
 function unsaid({ apiVersion, kind }: Partial<Identity>, { custom }: Expected, text: string): string | undefined {
   if (!custom || (apiVersion && kind)) return undefined
   return `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text}'`
 }
 
-/** Kind and version of a body; what it does not say is the door's own. */
+/** The body's kind and apiVersion, defaulted from the endpoint. */
 function identityOf(value: unknown, expected: Expected): Identity | { readonly problem: string } {
   const mistake = headProblem(value)
   if (mistake) return { problem: `couldn't get version/kind; json parse error: ${mistake}` }
@@ -116,13 +116,13 @@ function identityOf(value: unknown, expected: Expected): Identity | { readonly p
 /** `v1.Pod` */
 const goNameOf = ({ apiVersion, kind }: Identity): string => `${splitGroupVersion(apiVersion)[0]}.${kind}`
 
-/** `core.Pod`: upstream's internal type. Both groups of Events have one. */
+/** Upstream's internal type, such as `core.Pod`. Both Event groups share one. */
 export function internalName({ type, kind }: Pick<Expected, 'type' | 'kind'>): string {
   const group = type.slice(0, type.indexOf('.'))
   return `${group === 'events' ? 'core' : group}.${kind}`
 }
 
-/** Versions that nothing is served in any longer, but which upstream still knows, with their kinds. */
+/** Group versions that are no longer served but are still registered upstream, with their kinds. */
 const FORMER: Readonly<Record<string, string>> = {
   'admissionregistration.k8s.io/v1alpha1':
     'MutatingAdmissionPolicy MutatingAdmissionPolicyBinding ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding',
@@ -161,7 +161,7 @@ const FORMER: Readonly<Record<string, string>> = {
 
 const wasOnce = ({ apiVersion, kind }: Identity): boolean => FORMER[apiVersion]?.split(' ').includes(kind) === true
 
-/** Known though no resource holds it: the lists of kinds, and what every version has. */
+/** Kinds that are registered without being a resource: lists and the common kinds. */
 const isRegistered = ({ apiVersion, kind }: Identity): boolean =>
   EVERYWHERE[kind] !== undefined ||
   (apiVersion === 'v1' && kind === 'List') ||
@@ -173,7 +173,7 @@ const notRegistered = ({ apiVersion, kind }: Identity): string =>
 const otherVersion = (said: string, wanted: string): string =>
   `the API version in the data (${said}) does not match the expected API version (${wanted})`
 
-/** Why this door does not take an object of that kind. */
+/** The error for a kind that the endpoint does not accept. */
 function refusalOf(identity: Identity, expected: Expected): string | undefined {
   const { apiVersion, kind } = identity
   const wanted = joinGroupVersion(expected.group, expected.version)
@@ -201,7 +201,7 @@ function parse(body: Body, expected: Expected): Parsed | { readonly problem: str
   return why ? { problem: unrecognized(expected, why, body.text) } : { ...(parsed as Parsed), text: () => body.text }
 }
 
-/** Why what a patch made cannot be read at this door: it has become of another kind. */
+/** The error for a patch that changes the kind. */
 export function kindChange(value: unknown, expected: Expected): string | undefined {
   const identity = identityOf(value, expected)
   if ('problem' in identity) return identity.problem
@@ -215,7 +215,7 @@ export function kindChange(value: unknown, expected: Expected): string | undefin
 
 type Metadata = { readonly managedFields?: unknown } | null
 
-/** An empty list of owners forgets them all. Decoding drops empty lists, so it is written as one empty entry. */
+/** An empty managedFields list resets ownership. Decoding drops empty lists, so it is rewritten as one empty entry. */
 function forgettingOwners(value: unknown): unknown {
   const metadata = (value as Draft | null | undefined)?.metadata as Metadata | undefined
   const owners = metadata?.managedFields
@@ -223,7 +223,7 @@ function forgettingOwners(value: unknown): unknown {
   return { ...(value as Draft), metadata: { ...metadata, managedFields: [{}] } }
 }
 
-/** Inside, what this annotation of a DaemonSet counts is a number. */
+/** This DaemonSet annotation is an integer in the internal type, so it must parse. */
 function uncounted({ metadata }: Draft): string | undefined {
   const { annotations = {} } = (metadata ?? {}) as { readonly annotations?: Readonly<Record<string, string>> }
   const count = annotations['deprecated.daemonset.template.generation']
@@ -246,7 +246,7 @@ export function readAs(
   return error === undefined ? decoded : { ...decoded, error }
 }
 
-/** The object that a door's body stands for, or the message with which it is refused. */
+/** Returns the decoded object or an error message. */
 export function decodeBody(body: Body, expected: Expected, mode: FieldValidation): DecodedBody {
   const parsed = parse(body, expected)
   if ('problem' in parsed) return parsed
@@ -261,6 +261,6 @@ export function decodeBody(body: Body, expected: Expected, mode: FieldValidation
   return { object: named(object, identity), strictErrors }
 }
 
-/** With its kind and version; the very same when it had them. */
+/** Sets kind and apiVersion, keeping the reference if they are already set. */
 const named = (object: Draft, { apiVersion, kind }: Identity): Draft =>
   object.apiVersion === apiVersion && object.kind === kind ? object : { ...object, apiVersion, kind }

@@ -1,6 +1,6 @@
 /**
- * Base64 as Go's decoder takes it: line breaks are skipped, spare bits of the last letter are not looked at, and the
- * error names the first byte that is wrong.
+ * Base64 decoding as in Go: line breaks are skipped, trailing bits are ignored, and errors give the offset of the first
+ * bad byte.
  *
  * Upstream: encoding/base64/base64.go
  */
@@ -10,14 +10,14 @@ export type ReadBytes = { readonly text: string } | { readonly corruptAt: number
 
 const LETTER = /[A-Za-z0-9+/]/
 
-/** Without line breaks, and where each letter stood. */
+/** Strips line breaks and records each character's original offset. */
 function lettersOf(text: string): { readonly letters: string; readonly places: readonly number[] } {
   const places: number[] = []
   for (let i = 0; i < text.length; i++) if (text[i] !== '\n' && text[i] !== '\r') places.push(i)
   return { letters: text.replace(/[\r\n]/g, ''), places }
 }
 
-/** The place of the padding's mistake in a group of four that begins at `start`, or -1. */
+/** The offset of a padding error in the quantum at `start`, or -1. */
 function paddingMistake(letters: string, start: number): number {
   const first = letters.indexOf('=', start)
   const within = first - start
@@ -28,7 +28,7 @@ function paddingMistake(letters: string, start: number): number {
   return letters.length > first + 2 ? first + 2 : -1
 }
 
-/** The first mistake, or -1. */
+/** The offset of the first error, or -1. */
 function mistakeIn(letters: string): number {
   for (let i = 0; i < letters.length; i++) {
     if (LETTER.test(letters[i]!)) continue
@@ -40,7 +40,7 @@ function mistakeIn(letters: string): number {
 
 const CLEAN = /^(?:[A-Za-z0-9+/]{4})*$/
 
-/** The canonical text of the same bytes, or where they are corrupt. */
+/** Returns the canonical encoding or the offset of the corruption. */
 export function readBase64(text: string): ReadBytes {
   if (CLEAN.test(text)) return { text }
   const { letters, places } = lettersOf(text)

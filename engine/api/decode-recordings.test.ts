@@ -1,4 +1,4 @@
-/** Decoding compared with what a real API server said, where recordings of one lie beside the project. */
+/** Compares decoding and discovery with recordings of a real API server, if they are available. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,12 +1,11 @@
 /**
- * Times as the API reads and writes them: read in any zone, written in UTC to the second or to the microsecond, and
- * refused in the words of Go's time package, which name the first part of the layout that does not fit.
+ * Parses metav1.Time and MicroTime from any zone into canonical UTC. Errors use the messages of Go's time package.
  *
  * Upstream: time/format.go; staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/{time,micro_time}.go
  */
 import { parseUnix, unixTimestamp } from '../std/time.ts'
 
-/** A time to the second has a layout without a fraction, but a fraction is read all the same and dropped. */
+/** 'time' accepts and drops fractional seconds. */
 export type TimeFormat = 'time' | 'microTime'
 
 export type ReadTime = { readonly text: string | null } | { readonly problem: string }
@@ -16,7 +15,7 @@ const LAYOUTS: Readonly<Record<TimeFormat, string>> = {
   microTime: '2006-01-02T15:04:05.000000Z07:00',
 }
 
-/** One element of a layout: what stands before it, what it takes off the text, and its limits. */
+/** A layout element: its literal prefix, its pattern and its range. */
 interface Element {
   readonly before: string
   readonly layout: string
@@ -52,7 +51,7 @@ const outOfRange = (text: string, what: string): ReadTime => ({
   problem: `parsing time ${quoted(text)}: ${what} out of range`,
 })
 
-/** What an element takes off the rest, or the answer that it does not fit. */
+/** Consumes one element. Returns the remaining text or an error. */
 function takeElement(text: string, rest: string, element: Element, layout: string): string | ReadTime {
   const { before, layout: part, take, limits } = element
   if (!rest.startsWith(before)) return doesNotFit(text, layout, rest, before)
@@ -92,7 +91,7 @@ const CANONICAL: Readonly<Record<TimeFormat, RegExp>> = {
   microTime: /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d\.\d{6}Z$/,
 }
 
-/** The first instant of the year 1 is no time at all: it is written as null. */
+/** Go's zero time is serialised as null. */
 const NO_TIME = '0001-01-01T00:00:00'
 
 function canonical(text: string, format: TimeFormat): string {
@@ -102,7 +101,7 @@ function canonical(text: string, format: TimeFormat): string {
   return format === 'time' ? whole : whole.replace('Z', `.${fraction.padEnd(6, '0').slice(0, 6)}Z`)
 }
 
-/** The canonical text of a time, null for no time, or the problem. */
+/** Returns the canonical text, null for the zero time, or an error. */
 export function readTime(text: string, format: TimeFormat): ReadTime {
   if (!CANONICAL[format].test(text)) {
     const problem = problemWith(text, format)

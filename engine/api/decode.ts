@@ -1,11 +1,10 @@
 /**
- * Turns a JSON value that someone wrote into an object of a known type, as upstream's decoding into a Go struct and back
- * does: unknown fields go, empty ones that are not written go, fields that are always written come, quantities, times
- * and bytes take their canonical form, and what does not fit is refused in Go's words. Parts that need no change are the
- * very same pointers as before.
+ * Decodes a JSON value into a typed object, like a round trip through a Go struct. It drops unknown and empty fields,
+ * adds always-present ones, canonicalises quantities, times and bytes, and reports errors with Go's messages. Unchanged
+ * subtrees keep their references.
  *
  * Upstream: sigs.k8s.io/json, encoding/json/decode.go; staging/src/k8s.io/apimachinery/pkg/runtime/serializer/json
- * Left out: integers beyond 2^53 lose digits; a field that comes twice is not merged.
+ * Left out: exact integers beyond 2^53; merging of duplicate fields.
  */
 
 import { encodeBase64 } from '../std/base64.ts'
@@ -19,34 +18,33 @@ import type { Field, FieldType, Scalar, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
 import { type WrittenField, writtenFieldsOf } from './written-fields.ts'
 
-/** What to do about fields that are unknown or come twice. */
+/** How to treat unknown and duplicate fields. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore'
 
 export interface Decoded {
   readonly object: Draft
-  /** `unknown field "spec.nope"`, `duplicate field "spec.name"`: an error if strict, a warning else. */
+  /** Unknown and duplicate fields. They are errors in Strict mode and warnings otherwise. */
   readonly strictErrors: readonly string[]
-  /** Why it is no object of this type. */
   readonly error?: string
 }
 
-/** Where decoding stands, in the two ways in which errors name a place, and what it has found. */
+/** The decoder's position, in both path notations that errors use, and the errors so far. */
 interface State {
-  /** Names of fields as Go's errors join them: without positions, with embedded structs. */
+  /** The path in Go's type errors: no indexes, but embedded struct names. */
   readonly fields: string[]
   /** The struct whose field is being read. */
   struct: string
-  /** `spec.containers[0]` in pieces. */
+  /** The segments of a JSON path such as `spec.containers[0]`. */
   readonly path: string[]
   readonly duplicates: Duplicates | undefined
   readonly strictErrors: Set<string> | undefined
-  /** The first value that did not fit; decoding goes on. */
+  /** The first type error. Decoding continues after it. */
   saved: string | undefined
-  /** A value that reads itself did not fit: upstream stops there, and that is the error. */
+  /** An error from a custom unmarshaler, which aborts decoding upstream and so takes precedence. */
   fatal: string | undefined
 }
 
-/** Reads one value; `null` and what does not fit become the empty value. */
+/** Decodes one value. Null and mistyped values become the zero value. */
 type Read = (value: unknown, state: State) => unknown
 
 interface FieldReader extends WrittenField {
@@ -75,7 +73,7 @@ const place = ({ struct, fields }: State): string =>
 const mismatch = (state: State, value: string, go: string): string =>
   `json: cannot unmarshal ${value} into ${place(state)} of type ${go}`
 
-/** Go's word for what stands in the text. */
+/** Go's name for a JSON value's type. */
 function wordFor(value: unknown): string {
   if (typeof value === 'boolean') return 'bool'
   if (typeof value === 'string') return 'string'
@@ -144,7 +142,7 @@ const readDouble =
     return number
   }
 
-/** Bytes may be written as their numbers. */
+/** Bytes may also be given as an array of numbers. */
 function readNumbers(list: readonly unknown[], state: State): string {
   const strange = list.find((one) => typeof one !== 'number' || (one & 255) !== one)
   if (strange === undefined) return encodeBase64(list as readonly number[])
@@ -163,7 +161,7 @@ function readBytes(value: unknown, state: State): unknown {
   return ''
 }
 
-/** A quantity reads whatever stands there as text. */
+/** A Quantity parses any JSON value as text. */
 function readQuantityValue(value: unknown, state: State): unknown {
   if (value === null) return '0'
   const text = typeof value === 'string' ? value : (numberText(value) ?? '?')
@@ -193,7 +191,7 @@ const readAny = (value: unknown): unknown => withPlainNumbers(value)
 
 const SCHEMA_TYPE = 'apiextensions.v1.JSONSchemaProps'
 
-/** Types of a CustomResourceDefinition's schema that are one thing or another and read themselves, without strictness. */
+/** The JSONSchemaProps union types, whose custom unmarshalers are not strict. */
 const ALTERNATIVES: Readonly<Record<string, Read>> = {
   'v1.JSONSchemaPropsOrArray': (value, state) => {
     if (Array.isArray(value)) return value.length > 0 ? readApart({ list: { type: SCHEMA_TYPE } }, value, state) : null
@@ -211,7 +209,7 @@ const ALTERNATIVES: Readonly<Record<string, Read>> = {
   },
 }
 
-/** Reads with a state of its own: unknown fields go without a word, and the first error ends everything. */
+/** Decodes as a custom unmarshaler would: unknown fields are dropped silently and any error is fatal. */
 function readApart(is: FieldType, value: unknown, state: State): unknown {
   const inner = freshState(undefined, undefined)
   inner.fields.push(...state.fields)
@@ -221,7 +219,7 @@ function readApart(is: FieldType, value: unknown, state: State): unknown {
   return problem === undefined ? result : stops(state, inStruct(problem, state), result)
 }
 
-/** The place of an error inside is told from the struct outside. */
+/** A nested error names the outer struct. */
 const inStruct = (problem: string, { struct }: State): string =>
   problem.replace(/(Go struct field )[^.]+\./, `$1${struct}.`)
 
@@ -281,7 +279,7 @@ function readList(is: FieldType & { readonly list: FieldType }): Read {
 
 const step = ({ path }: State, name: string): string => (path.length > 0 ? `.${name}` : name)
 
-/** Calls for each name with the value, and tells about names that come twice where they come. */
+/** Visits each entry and reports duplicate keys at their position. */
 function eachEntry(
   value: Draft,
   state: State,
@@ -330,7 +328,7 @@ function readField(reader: FieldReader, value: unknown, state: State, goName: st
   return result
 }
 
-/** The written fields of a struct, in the order in which they came, then those that are always written. */
+/** Keeps the input's field order, then appends always-present fields. */
 function readFields({ goName, fields, always }: StructReader, value: Draft, state: State): Draft {
   let result: Record<string, unknown> | undefined
   const change = (): Record<string, unknown> => (result ??= { ...value })
@@ -398,7 +396,7 @@ const freshState = (duplicates: Duplicates | undefined, strictErrors: Set<string
   fatal: undefined,
 })
 
-/** `duplicates` come from the text parser; values that never were text have none. */
+/** `duplicates` comes from the JSON parser and is absent for values that were not parsed from text. */
 export function decode(value: unknown, type: TypeName, mode: FieldValidation, duplicates?: Duplicates): Decoded {
   const state = freshState(duplicates, mode === 'Ignore' ? undefined : new Set())
   const object = readStruct(type)(value, state) as Draft

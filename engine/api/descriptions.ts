@@ -1,9 +1,9 @@
 /**
- * What types and fields are for, in Kubernetes' own words. They are a constant of the release, like the schema, but large and seldom read.
- * So they come after the rest of the program: whoever runs the engine lends a way to them, and a text is looked up when somebody reads it.
+ * Upstream's descriptions of API types and fields. They are large and rarely read, so the host registers a provider and
+ * they are looked up on demand.
  *
- * A way that needs time to fetch them throws meanwhile. `reduce` is pure, so the same fact simply happens again once they are there, and no
- * world ever depends on when that was.
+ * An asynchronous provider throws until it has loaded. Because `reduce` is pure, the fact is then replayed, and the
+ * result does not depend on load timing.
  */
 import type { TypeName } from './schema.ts'
 

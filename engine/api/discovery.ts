@@ -1,9 +1,8 @@
 /**
- * How clients learn what there is: the lists of groups, versions and resources, each in the old form (one document a
- * group and version) and in the aggregated one (everything at once), and the server's version.
+ * API discovery documents, in the legacy form (one per group version) and the aggregated form, and the server version.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/discovery
- * Left out: groups of aggregated API servers; freshness is always Current.
+ * Left out: stale discovery. Freshness is always Current.
  */
 
 import { encodeBase64 } from '../std/base64.ts'
@@ -13,7 +12,7 @@ import { allServed, joinGroupVersion } from './schema-table.ts'
 
 type Json = Readonly<Record<string, unknown>>
 
-/** Kinds that are stored in another version than the one they are served in, or as another kind. */
+/** Kinds whose storage version or kind differs from the served one. */
 const STORED_AS: Readonly<Record<string, string>> = {
   'autoscaling/v1/HorizontalPodAutoscaler': 'autoscaling/v2/HorizontalPodAutoscaler',
   'apiextensions.k8s.io/v1/CustomResourceDefinition': 'apiextensions.k8s.io/v1beta1/CustomResourceDefinition',
@@ -33,7 +32,7 @@ export function storageVersionHash({ group, version, kind, custom }: ServedKind)
   return encodeBase64(digest.match(/../g)!.map((pair) => Number.parseInt(pair, 16)))
 }
 
-/** Reviews and bindings are asked and never kept. */
+/** Reviews and bindings are not stored. */
 const isStored = ({ verbs }: ServedKind): boolean => verbs.includes('watch')
 
 const namesOf = ({ shortNames, categories }: ServedKind): Json => ({
@@ -75,7 +74,7 @@ export function apiResourceList(
 
 type Versioned = Pick<ServedKind, 'group' | 'version'>
 
-/** Versions by group, both in the order of the kinds; the core group is not one of them. */
+/** Versions by group, in the order of the kinds. */
 function versionsByGroup(kinds: readonly Versioned[]): ReadonlyMap<string, readonly string[]> {
   const groups = new Map<string, string[]>()
   for (const { group, version } of kinds) {
@@ -143,9 +142,7 @@ const aggregatedVersion = (group: string, version: string, kinds: readonly Serve
   freshness: 'Current',
 })
 
-/**
- * `/api` or `/apis` as one document. kubectl up to 1.29 asks for `v2beta1`, which differs in its name only.
- */
+/** `/api` or `/apis` as one document. kubectl up to 1.29 requests `v2beta1`, which differs only in name. */
 export function aggregatedDiscovery(
   root: '/api' | '/apis',
   kinds: readonly ServedKind[] = allServed(),

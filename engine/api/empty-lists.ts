@@ -1,7 +1,8 @@
 /**
- * The store keeps no empty lists and maps: what is always written comes back from it as null. Whoever sent one owns it all the same.
+ * Storage does not preserve empty lists and maps: always-present ones are read back as null. The manager that sent them
+ * still owns them.
  *
- * Upstream: the protobuf form in which objects are stored
+ * Upstream: the protobuf storage encoding
  */
 import { every } from './filling.ts'
 import type { FieldType, TypeName } from './schema.ts'

@@ -1,6 +1,5 @@
 /**
- * The value that a type has before anyone has said anything: what Go writes for it. The first version of every object is compared with
- * it to see which fields its creator set.
+ * The serialised Go zero value of a type. A new object is diffed against it to find the fields that its creator set.
  */
 import type { Field, FieldType, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
@@ -26,7 +25,7 @@ const known = new Map<TypeName, Value>()
 
 const isWritten = ([, field]: readonly [string, Field]): boolean => field.presence === 'always'
 
-/** Only the fields that are always written. Always the same pointer for a type. */
+/** Contains only always-present fields. Memoized per type. */
 export function emptyValueOf(name: TypeName): Value {
   let value = known.get(name)
   if (!value) {

@@ -1,4 +1,4 @@
-/** Whether two JSON values say the same. Equal pointers are equal without looking, which is what sharing structure buys. */
+/** Deep equality of JSON values, with a shortcut for identical references. */
 export function equalJson(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false

@@ -1,6 +1,6 @@
 /**
- * Field selectors: the few fields of each kind by which the server itself can filter (`status.phase=Running`), with
- * `=`, `==` and `!=` only. `\`, `,` and `=` in a value are escaped with a backslash.
+ * Parses and matches field selectors such as `status.phase=Running`. The operators are `=`, `==` and `!=`. In values,
+ * `\`, `,` and `=` are escaped with a backslash.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/fields/selector.go
  */
@@ -63,7 +63,7 @@ function unescaped(text: string): Unescaped {
   return { value }
 }
 
-/** Terms are read in sorted order, which shows in which mistake is reported. */
+/** Terms are sorted first, as upstream, which determines the error that is reported. */
 export function parseFieldSelector(text: string): FieldSelector | FieldSelectorMistake {
   const requirements: FieldRequirement[] = []
   for (const term of [...termsOf(text)].sort()) {
@@ -79,7 +79,7 @@ export function parseFieldSelector(text: string): FieldSelector | FieldSelectorM
   return requirements
 }
 
-/** A field that the object has not is the empty text. */
+/** A missing field compares as the empty string. */
 export function matchesFields(selector: FieldSelector, read: (field: string) => string): boolean {
   for (const { field, equal, value } of selector) if ((read(field) === value) !== equal) return false
   return true

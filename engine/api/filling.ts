@@ -1,7 +1,6 @@
 /**
- * A small vocabulary for defaults: tables that say what stands in a field when nobody said anything. Where there is
- * nothing to fill in, the very same object comes back, and what has been filled once is remembered, so that
- * the ten thousandth Pod of a template costs a look-up.
+ * Combinators for table-driven defaulting. They return the same reference when nothing changes, and `once` caches
+ * results, so Pods from one template cost a lookup.
  *
  * Upstream: pkg/apis/<group>/v1/defaults.go, zz_generated.defaults.go
  */
@@ -9,12 +8,12 @@ import { forgetful } from '../std/remembered.ts'
 
 export type Fill<T> = (value: T) => T
 
-/** What a field becomes when it is absent; a function is asked with the object, and may say undefined: nothing. */
+/** Defaults for absent fields. A function receives the object and may return undefined for no default. */
 export type Defaults<T> = {
   readonly [K in keyof T]?: NonNullable<T[K]> | ((value: T) => T[K] | undefined)
 }
 
-/** How the fields that are there are filled in themselves. */
+/** Defaulters for fields that are present. */
 export type Inner<T> = { readonly [K in keyof T]?: Fill<NonNullable<T[K]>> }
 
 const isAbsent = (value: unknown): boolean => value === undefined || value === null
@@ -47,7 +46,7 @@ function fillInner(value: Fields, inner: Readonly<Record<string, Fill<unknown>>>
   return filled
 }
 
-/** Fills in one object: its own fields first, then what is inside them. */
+/** Defaults an object's own fields, then its nested values. */
 export function filling<T extends object>(defaults: Defaults<NoInfer<T>>, inner: Inner<NoInfer<T>> = {}): Fill<T> {
   const ownNames = Object.keys(defaults)
   const innerNames = Object.keys(inner)
@@ -59,13 +58,11 @@ export function filling<T extends object>(defaults: Defaults<NoInfer<T>>, inner:
     ) as T
 }
 
-/** One after another. */
 export const inTurn =
   <T>(...fills: readonly Fill<T>[]): Fill<T> =>
   (value) =>
     fills.reduce((filled, fill) => fill(filled), value)
 
-/** Every item of a list. */
 export const every =
   <T>(fill: Fill<NoInfer<T>>): Fill<readonly T[]> =>
   (list) => {
@@ -79,10 +76,10 @@ export const every =
 
 const stored = new WeakSet<object>()
 
-/** A part of an object that was read from the store, where everything is filled in. */
+/** Marks a value that came from the store, and so is already defaulted. */
 export const rememberStored = (part: object): void => void stored.add(part)
 
-/** Remembers what was filled in, and that it needs no more. */
+/** Memoizes a defaulter, including for its own results. */
 export function once<T extends object>(fill: Fill<T>): Fill<T> {
   const known = forgetful<T, T>()
   return (value) => {
@@ -96,7 +93,7 @@ export function once<T extends object>(fill: Fill<T>): Fill<T> {
   }
 }
 
-/** The object with a field set, or without it when the value is undefined; the same object when nothing changes. */
+/** Sets a field, or removes it if the value is undefined. Returns the same reference if nothing changes. */
 export function withField<T extends object, K extends keyof T>(object: T, name: K, value: T[K] | undefined): T {
   if (object[name] === value) return object
   if (value !== undefined) return { ...object, [name]: value }

@@ -1,4 +1,4 @@
-/** A LabelSelector as Go prints the structure, which is how it stands in some messages. */
+/** Formats a LabelSelector as Go prints the struct, for messages that include it. */
 import type { LabelSelector } from './selector.ts'
 
 export function goSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelector): string {

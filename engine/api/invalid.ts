@@ -1,6 +1,5 @@
 /**
- * The 422 that says all that is wrong with an object, for those who find out before validation does: allocators of addresses
- * and ports.
+ * Builds a 422 Invalid Status for code that fails before validation, such as the IP and node port allocators.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go (NewInvalid)
  */
@@ -9,7 +8,7 @@ import { failure, type Status } from './status.ts'
 
 const said = ({ field, message }: Problem): string => `${field}: ${message}`
 
-/** One problem stands alone, several in brackets; the same words only once. */
+/** Removes duplicates and puts several errors in brackets. */
 function allSaid(problems: readonly Problem[]): string {
   const texts = [...new Set(problems.map(said))]
   return texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`

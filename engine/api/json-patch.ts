@@ -1,7 +1,6 @@
 /**
- * JSON patch (RFC 6902), with the liberties of the library that the API server uses: `replace` of a map's missing key adds it, a
- * path without its first slash loses its first part, and an index may count from the end. Whatever does not apply,
- * refuses the whole patch; the API does not say why.
+ * JSON patch (RFC 6902) with the quirks of upstream's library: `replace` adds a missing map key, text before the first
+ * slash of a path is ignored, and indexes may be negative. Any failed operation rejects the whole patch.
  *
  * Upstream: gopkg.in/evanphx/json-patch.v4
  */
@@ -17,10 +16,10 @@ export interface Operation {
   readonly value?: Json
 }
 
-/** Stands for "does not apply": JSON has no undefined. */
+/** Undefined means that the operation failed. */
 type Changed = Json | undefined
 
-/** What to do in the map or list that the path leads to. */
+/** An operation on the container that a path points into. */
 type Change = (container: Json, key: string) => Changed
 
 const decoded = (part: string): string => (part.includes('~') ? part.replaceAll('~1', '/').replaceAll('~0', '~') : part)
@@ -79,7 +78,7 @@ function changed(document: Json, path: string | undefined, change: Change): Chan
   return parts.length === 0 ? undefined : changedAt(document, parts, change)
 }
 
-/** Undefined: there is no such place. Null: there is, and nothing in it. */
+/** Undefined for an invalid path, null for a missing or null value. */
 function valueAt(document: Json, path: string | undefined): Changed {
   let found: Json = null
   const seen = changed(document, path, (container, key) => {

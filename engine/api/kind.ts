@@ -1,7 +1,6 @@
 /**
- * What the server knows about a kind beyond its schema: the defaults that depend on other fields, what may be said and what
- * may change, what each update keeps, and the columns that people see. One folder per kind holds one such value;
- * everything else (paths, strict decoding, patching, apply, discovery) follows from the schema.
+ * The REST strategy of a kind: defaulting, validation, update rules and table columns. Routing, decoding, patching,
+ * apply and discovery follow from the schema.
  *
  * Upstream: pkg/registry/<group>/<kind>/strategy.go, pkg/apis/<group>/{v1/defaults.go,validation},
  * pkg/printers/internalversion/printers.go
@@ -19,90 +18,92 @@ export interface Author {
   readonly extra?: Readonly<Record<string, readonly string[]>>
 }
 
-/** What a strategy may borrow from the server while it prepares an object. */
+/** What the API server provides to a strategy during a request. */
 export interface KindContext {
   readonly now: Millis
   readonly draw: Draw
   readonly get: <T extends KubeObject>(resource: ResourceName, key: Key) => T | undefined
   readonly list: <T extends KubeObject>(resource: ResourceName, namespace?: string) => readonly T[]
-  /** By an index that the strategy asked for (`services` by `nodePort`); absent: whoever needs it lists. */
+  /** An index lookup, such as `services` by `nodePort`. If it is absent, use `list`. */
   readonly by?: <T extends KubeObject>(resource: ResourceName, index: string, value: string) => readonly T[]
   readonly dryRun: boolean
-  /** Who asks. */
   readonly user: Author
 }
 
 export interface Column {
   readonly name: string
   readonly type: 'string' | 'integer' | 'date' | 'number' | 'boolean'
-  /** `name`, or what a custom resource says of its values. */
+  /** `name`, or the format of a CRD's printer column. */
   readonly format?: string
   /** Shown with `-o wide` only. */
   readonly wide?: true
-  /** What it is about, where that is said with the column itself. */
+  /** An inline column description. */
   readonly about?: string
 }
 
 export type Cell = string | number | boolean | null
 
-/** `''` is the main resource; `status`, `scale`, `binding`, … its subresources. */
+/** In hooks, the subresource `''` means the main resource. */
 export interface KindStrategy<T extends KubeObject = KubeObject> {
   readonly resource: ResourceName
   /**
-   * Fills in what was left out, after decoding and before admission. Must return the very same object (and the very same
-   * nested ones) where there is nothing to fill in, because equal pointers are what makes writes cheap.
+   * Runs after decoding and before admission. It must keep references, including nested ones, when nothing changes,
+   * because writes rely on reference equality.
    */
   readonly defaults?: (object: T) => T
-  /** Drops what people say in fields of features that are off, where the cluster's own parts say nothing. */
+  /** Drops the fields of disabled feature gates. Runs only for external clients. */
   readonly withoutDisabled?: (object: T) => T
-  /** Drops what a creator may not set (status, …). The object has no identity yet, and what is made alike stays alike. */
+  /**
+   * PrepareForCreate: clears what a client may not set, such as status. The result must not depend on the object's
+   * identity, because it is cached per body.
+   */
   readonly prepareCreate?: (object: T, context: Pick<KindContext, 'now' | 'user'>) => T | Status
-  /** Gives what depends on who the object is, and on others: addresses, ports, labels with its uid. */
+  /** BeginCreate: assigns values that depend on the identity or on other objects, such as IPs, ports and uid labels. */
   readonly beginCreate?: (object: T, context: KindContext) => T | Status
-  /** Keeps what this door may not change; `subresource` is '' or `status` or another name. */
+  /** PrepareForUpdate: restores the fields that this subresource may not change. */
   readonly prepareUpdate?: (object: T, old: T, subresource: string, context: KindContext) => T | Status
-  /** The form in which the store keeps it, from any served version; absent where there is one. */
+  /** Converts any served version to the storage version. Absent if there is only one. */
   readonly toStored?: (object: T) => KubeObject
-  /** The stored form in the version that was asked for. */
+  /** Converts the storage version to the requested one. */
   readonly fromStored?: (object: T, apiVersion: string) => KubeObject
-  /** What a name of this kind may look like; a DNS subdomain when absent. Whoever checks metadata asks for it. */
+  /** Validates names. Defaults to a DNS subdomain. */
   readonly nameFormat?: (name: string) => readonly string[]
-  /** Metadata is looked at only when nothing else is wrong, and names only as far as the store needs it. */
+  /** Metadata is validated only if the rest is valid, and names only as path segments. */
   readonly metadataLast?: true
-  /** Finalizers need no domain before their name. */
+  /** Finalizers need not be domain-qualified. */
   readonly plainFinalizers?: true
   readonly validate?: (object: T) => readonly Problem[]
-  /** What is looked at before the metadata, and where it stands; `door` is absent for a new object. */
+  /** Validation that runs before metadata validation. `subresource` is absent on create. */
   readonly validateFirst?: (object: T, context: KindContext, door?: string) => readonly Problem[]
   readonly validateUpdate?: (object: T, old: T, subresource: string) => readonly Problem[]
   readonly warnings?: (object: T, old: T | undefined) => readonly string[]
-  /** Whether this change counts as a change of what is desired. Absent: the kind has no generation. */
+  /** Whether the desired state changed. Absent if the kind has no generation. */
   readonly bumpsGeneration?: (object: T, old: T) => boolean
-  /** PUT of something missing creates it. */
+  /** AllowCreateOnUpdate. */
   readonly createsOnUpdate?: true
-  /** Through the door of its status nothing else changes, not even labels. */
+  /** A status update changes nothing else, not even labels. */
   readonly statusAlone?: true
-  /** PUT without a resourceVersion is refused. */
+  /** Rejects unconditional updates. */
   readonly needsResourceVersion?: true
-  /** What it is from its deletion on, until its last finalizer goes. */
+  /** Returns the object as marked for deletion. It stays until its finalizers are removed. */
   readonly ending?: (object: T, now: Millis) => T
-  /** Seconds of grace when a delete names none; undefined deletes at once. */
+  /** The grace period for a delete, given the requested one. Undefined deletes immediately. */
   readonly gracePeriodSeconds?: (object: T, asked: number | undefined) => number | undefined
-  /** Fields that field selectors may name, beside metadata.name and metadata.namespace. */
+  /** Selectable fields other than metadata.name and metadata.namespace. */
   readonly fields?: Readonly<Record<string, (object: T) => string>>
   readonly columns?: readonly Column[]
   /** One row of `kubectl get`, in the order of `columns`. `nowUnix` is in milliseconds since 1970. */
   readonly row?: (object: T, nowUnix: Millis) => readonly Cell[]
-  /** The order of the rows, where it is another than that of names. */
+  /** The row order, if it is not by name. */
   readonly rowOrder?: (one: T, other: T) => number
   /**
-   * Objects that the server itself keeps beside this one and stores, changes and deletes with it, without uid, version and
-   * times: the IPAddress objects of a Service.
+   * Objects that the server stores and deletes together with this one, such as a Service's IPAddresses. They have no
+   * uid, version or timestamps yet.
    */
   readonly companions?: (object: T) => readonly KubeObject[]
 }
 
-/** A strategy whose kind is not known to the compiler, as the registry keeps it. */
+/** A type-erased strategy, as the registry holds it. */
 export type AnyStrategy = KindStrategy<KubeObject & Draft>
 
 export const defineKind = <T extends KubeObject>(strategy: KindStrategy<T>): KindStrategy<T> => strategy

@@ -1,7 +1,4 @@
-/**
- * JSON merge patch (RFC 7386): what the patch names is replaced, `null` removes, lists are replaced whole. What
- * does not change keeps its pointer.
- */
+/** JSON merge patch (RFC 7386): maps are merged, `null` removes a key and lists are replaced. */
 import { isExactNumber } from '../std/exact-number.ts'
 
 type Json = unknown
@@ -10,7 +7,7 @@ type JsonMap = { readonly [key: string]: Json }
 export const isMap = (value: Json): value is JsonMap =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isExactNumber(value)
 
-/** A value as a patch brings it in: its own nulls remove nothing and are dropped. */
+/** Nulls in a newly added value are dropped. */
 function withoutNulls(patch: Json): Json {
   if (!isMap(patch)) return patch
   const result: Record<string, Json> = {}

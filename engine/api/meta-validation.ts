@@ -1,9 +1,9 @@
 /**
- * What every object's metadata may look like, whatever its kind: its name, namespace, labels, annotations, owners and
- * finalizers, and what of it may not change once it is there.
+ * ObjectMeta validation for all kinds: name, namespace, labels, annotations, ownerReferences, finalizers and immutable
+ * fields.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
- * Left out: the check that managedFields are well formed (the server writes them itself and drops what it cannot read).
+ * Left out: validation of managedFields. The server ignores malformed entries instead.
  */
 import { byteLength } from '../std/byte-length.ts'
 import { goQuote } from '../std/go-text.ts'
@@ -63,7 +63,7 @@ export function annotationProblems(annotations: Texts | undefined, field: string
   return size > MOST_ANNOTATION_BYTES ? [...problems, tooLong(field, MOST_ANNOTATION_BYTES)] : problems
 }
 
-/** Keys of annotations are looked at in lower case but quoted as they are. */
+/** Annotation keys are validated in lower case but quoted as written. */
 const quoting = (problem: Problem, key: string): Problem => ({
   ...problem,
   message: problem.message.replace(/^Invalid value: "[^"]*"/, () => `Invalid value: ${goQuote(key)}`),
@@ -117,7 +117,7 @@ function finalizerProblems(finalizers: readonly string[] | undefined): readonly 
   ]
 }
 
-/** Most kinds want to know whose a finalizer is. */
+/** Most kinds require non-standard finalizers to be domain-qualified. */
 function ownFinalizerProblems({ finalizers }: Metadata, { plainFinalizers }: MetadataRules): readonly Problem[] {
   if (!finalizers || plainFinalizers) return NONE
   const detail = 'name is neither a standard finalizer name nor is it fully qualified'
@@ -130,7 +130,6 @@ function ownFinalizerProblems({ finalizers }: Metadata, { plainFinalizers }: Met
 
 const FIELD_MANAGER_BYTES = 128
 
-/** What a field manager may be called. */
 export function fieldManagerProblems(manager: string, field: string): readonly Problem[] {
   if (byteLength(manager) > FIELD_MANAGER_BYTES) return [tooLong(field, FIELD_MANAGER_BYTES)]
   let position = 0
@@ -144,7 +143,6 @@ export function fieldManagerProblems(manager: string, field: string): readonly P
   return NONE
 }
 
-/** How the metadata of a kind is looked at. */
 export interface MetadataRules {
   readonly namespaced: boolean
   readonly name: Format

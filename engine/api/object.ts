@@ -1,15 +1,15 @@
 /**
- * What every Kubernetes object is made of, whatever its kind. Objects are plain data and never changed in place:
- * a new version shares with the old one everything that stayed the same, and code may use `===` to see what did.
+ * The types common to all Kubernetes objects. Objects are immutable plain data with structural sharing, so `===` shows
+ * what is unchanged.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/types.go
  */
 import { rememberedWhile } from '../std/remembered.ts'
 
-/** A resource and its group as one word, the way kubectl prints it: `pods`, `deployments.apps`. */
+/** A group-qualified resource name: `pods`, `deployments.apps`. */
 export type ResourceName = string
 
-/** `namespace/name`, or `name` for what lives in no namespace. */
+/** `namespace/name`, or `name` for a cluster-scoped object. */
 export type Key = string
 
 export interface OwnerReference {
@@ -29,7 +29,10 @@ export interface ManagedFieldsEntry {
   readonly fieldsType?: 'FieldsV1'
   readonly fieldsV1?: FieldsV1
   readonly subresource?: string
-  /** As it is stored, in place of fieldsV1: it owns all in which the object, or its status, differs from this. Spelled out for everybody who looks. */
+  /**
+   * The compact stored alternative to fieldsV1: the manager owns every field of the object or status that differs from
+   * this baseline. It is expanded on read.
+   */
   readonly since?: Readonly<Record<string, unknown>>
 }
 
@@ -55,14 +58,14 @@ export interface ObjectMeta {
   readonly managedFields?: readonly ManagedFieldsEntry[]
 }
 
-/** An object of any kind, as it is stored: its identity is complete. */
+/** A stored object of any kind, with complete metadata. */
 export interface KubeObject {
   readonly apiVersion: string
   readonly kind: string
   readonly metadata: ObjectMeta
 }
 
-/** An object as someone wrote it: nothing about it is certain yet. */
+/** An unvalidated object, as a client sent it. */
 export type Draft = { readonly [field: string]: unknown }
 
 export const keyFor = (namespace: string | undefined, name: string): Key => (namespace ? `${namespace}/${name}` : name)
@@ -80,7 +83,7 @@ export const nameOf = (key: Key): string => key.slice(key.indexOf('/') + 1)
 export const controllerOf = ({ metadata }: KubeObject): OwnerReference | undefined =>
   metadata.ownerReferences?.find((owner) => owner.controller)
 
-/** The key of an owner in a namespace: one text for all that share the reference to it. */
+/** Memoized, so that dependents that share a reference also share the key string. */
 export const keyOfOwner = rememberedWhile((owner: OwnerReference, namespace: string | undefined) =>
   keyFor(namespace, owner.name),
 )

@@ -1,8 +1,8 @@
 /**
- * The older document, `/openapi/v2`: everything that is served in one piece, with the same schemas as `/openapi/v3` in the older spelling.
+ * The `/openapi/v2` (Swagger 2.0) document, converted from the v3 documents.
  *
  * Upstream: k8s.io/kube-openapi/pkg/schemaconv, pkg/handler
- * Left out: bodies and answers of operations, and descriptions of parameters; custom resources keep what only the newer form can say.
+ * Left out: request and response bodies, parameter descriptions, removal of most v3-only constructs from CRD schemas.
  */
 import { openapiDocument } from './openapi.ts'
 import type { ServedKind } from './schema.ts'
@@ -15,10 +15,10 @@ interface Document {
   readonly components: { readonly schemas: Json }
 }
 
-/** Of what the newer form says of a field, the older one knows neither defaults nor null. */
+/** Keywords that are dropped in v2. */
 const NEWER: ReadonlySet<string> = new Set(['default', 'nullable'])
 
-/** Fields have names of their own: a field called `default` is no default. */
+/** Property names are not keywords, so a property named `default` is kept. */
 const spelledFields = (fields: Json): Json =>
   Object.fromEntries(Object.entries(fields).map(([name, schema]) => [name, spelled(schema)]))
 
@@ -26,7 +26,7 @@ function spelledEntry([name, value]: readonly [string, unknown]): readonly (read
   if (NEWER.has(name)) return []
   if (name === '$ref') return [[name, String(value).replace('#/components/schemas/', '#/definitions/')]]
   if (name === 'properties') return [[name, spelledFields(value as Json)]]
-  // A reference with something beside it had to be wrapped.
+  // v3 wraps a $ref that has siblings in allOf.
   if (name === 'allOf' && (value as readonly Json[]).length === 1) return Object.entries(spelled((value as Json[])[0]!))
   return [[name, spelled(value)]]
 }
@@ -39,14 +39,17 @@ function spelled<T>(value: T): T {
 
 const KIND = 'x-kubernetes-group-version-kind'
 
-/** Of custom resources that keep what they do not know nothing more is said: clients would refuse all else. */
+/**
+ * A custom resource that preserves unknown fields is published as a plain object, so that clients do not reject those
+ * fields.
+ */
 const definitionOf = (schema: Json): Json =>
   KIND in schema && schema['x-kubernetes-preserve-unknown-fields'] ? { type: 'object', [KIND]: schema[KIND] } : schema
 
 const definitions = (schemas: Json): Json =>
   Object.fromEntries(Object.entries(spelledFields(schemas)).map(([name, one]) => [name, definitionOf(one as Json)]))
 
-/** The type of a parameter stands beside its name. */
+/** In v2, a parameter's type is inline. */
 const plainParameter = ({ schema, ...parameter }: Json): Json => ({ ...parameter, ...(schema as Json) })
 
 function spelledOperation(operation: unknown): unknown {

@@ -1,10 +1,9 @@
 /**
- * The types of one group and version as an OpenAPI v3 document. kubectl reads it to see whether a server validates
- * fields, which merge keys a custom type has, and what `explain` prints.
+ * The OpenAPI v3 document of a group version. kubectl uses it to detect server-side field validation, to find merge
+ * keys and for `explain`.
  *
  * Upstream: k8s.io/kube-openapi/pkg/builder3
- * Left out: descriptions of operations and of their parameters; `/openapi/v2`; `x-kubernetes-list-type: atomic`, which
- * is what a list without a type is.
+ * Left out: descriptions of operations and parameters; explicit `x-kubernetes-list-type: atomic`, which is the default.
  */
 import { sha256 } from '../std/digests.ts'
 import { descriptionOf } from './descriptions.ts'
@@ -36,7 +35,7 @@ const PLAIN_SCALARS: Readonly<Partial<Record<Scalar, Json>>> = {
   bytes: { type: 'string', format: 'byte' },
 }
 
-/** Scalars that are types of their own in the document, and what they are. */
+/** Scalars that have named schemas in the document. */
 const NAMED_SCALARS: Readonly<Record<string, Json>> = {
   [`${MACHINERY}.api.resource.Quantity`]: { oneOf: [{ type: 'string' }, { type: 'number' }] },
   [`${MACHINERY}.apis.meta.v1.Time`]: { type: 'string', format: 'date-time' },
@@ -64,12 +63,12 @@ function anyName(go: string | undefined): string {
   return openapiName(`apiextensions.${go}`)
 }
 
-/** Types whose fields are a choice between things: the document says nothing about them. */
+/** Union types, which have empty schemas. */
 const isChoice = (name: string): boolean => name.startsWith(PREFIXES.apiextensions!) && !name.endsWith('Props')
 
 const EMPTY: Readonly<Partial<Record<Scalar, unknown>>> = { string: '', boolean: false, int32: 0, int64: 0, double: 0 }
 
-/** A value inside a list or a map, or a field that is always written, has a default: what is empty. */
+/** List items, map values and always-present fields default to their zero value. */
 function withDefault(schema: Json, is: FieldType, isCertain: boolean): Json {
   if (!isCertain) return schema
   if ('type' in is) return { ...schema, default: {} }
@@ -100,7 +99,7 @@ const listExtensions = ({ listType, listKeys, patch, patchKey, atomic }: Field):
   ...(atomic && { 'x-kubernetes-map-type': 'atomic' }),
 })
 
-/** The text is looked up when it is read: most who ask for a document never do. */
+/** The description is a lazy getter, because most clients never read it. */
 const described = (schema: Json, type: string, field?: string): Json =>
   Object.defineProperty({ ...schema }, 'description', { enumerable: true, get: () => descriptionOf(type, field) })
 
@@ -147,11 +146,11 @@ const gvkOf = ({ group, version, kind }: ServedKind): GroupVersionKind => ({ gro
 
 const isListed = ({ verbs }: ServedKind): boolean => verbs.includes('list')
 
-/** `com.example.garden.v1.Tree`, for what is not in the table. */
+/** Custom resources use their reversed group: `com.example.garden.v1.Tree`. */
 const nameOfKind = ({ type, group, version, kind, custom }: ServedKind): string =>
   custom ? [...group.split('.').reverse(), version, kind].join('.') : openapiName(type)
 
-/** The type of the list of a kind, which the table does not hold. */
+/** List types are not in the schema table, so they are built here. */
 const listSchema = (served: ServedKind): Json => ({
   type: 'object',
   properties: {
@@ -164,7 +163,7 @@ const listSchema = (served: ServedKind): Json => ({
   'x-kubernetes-group-version-kind': [{ ...gvkOf(served), kind: served.custom?.listKind ?? `${served.kind}List` }],
 })
 
-/** The schema of a custom resource as its definition has it, and what every object has. */
+/** A CRD's schema plus apiVersion, kind and metadata. */
 function customSchema(served: ServedKind): Json {
   const schema = (served.custom?.schema?.openAPIV3Schema ?? { type: 'object' }) as Json
   const common = ['apiVersion', 'kind', 'metadata'].map((name) => {
@@ -175,7 +174,7 @@ function customSchema(served: ServedKind): Json {
   return { ...schema, properties, 'x-kubernetes-group-version-kind': [gvkOf(served)] }
 }
 
-/** A kind whose first fields are described as those of all others. */
+/** Supplies the standard descriptions of apiVersion, kind and metadata. */
 const LIKE_ANY = 'core.v1.ConfigMap'
 
 const query = (name: string, type = 'string'): Json => ({ name, in: 'query', schema: { type, uniqueItems: true } })
@@ -206,7 +205,6 @@ const LIST_PARAMETERS = [
   query('watch', 'boolean'),
 ]
 
-/** How a verb looks in the document. */
 interface Operation {
   readonly method: 'get' | 'post' | 'put' | 'patch' | 'delete'
   readonly action: string
@@ -278,7 +276,7 @@ function pathsOf(served: ServedKind): readonly Path[] {
   return all.filter(([, item]) => METHODS.some((method) => item[method]))
 }
 
-/** Types that every document has: what a delete sends and what an error is. */
+/** Types that every document includes. */
 const EVERYWHERE = ['meta.v1.DeleteOptions', 'meta.v1.Status', 'meta.v1.ListMeta']
 
 function rootTypes(kinds: readonly ServedKind[]): readonly TypeName[] {
@@ -288,7 +286,7 @@ function rootTypes(kinds: readonly ServedKind[]): readonly TypeName[] {
   return [...EVERYWHERE, ...own, ...inner.filter(isInTable)]
 }
 
-/** Kinds by type: those that resources hold and those that subresources speak. */
+/** The kinds of resources and subresources, by type. */
 function kindsByType(kinds: readonly ServedKind[]): ReadonlyMap<TypeName, GroupVersionKind> {
   const found = new Map<TypeName, GroupVersionKind>()
   for (const served of kinds) {
@@ -334,7 +332,7 @@ export function openapiDocument(
 
 const pathOf = ({ group, version }: ServedKind): string => (group ? `apis/${group}/${version}` : `api/${version}`)
 
-/** `/openapi/v3`. The hash changes when what is served changes, so that clients may keep a document for ever. */
+/** `/openapi/v3`. Each hash changes with its document, so clients can cache it indefinitely. */
 export function openapiIndex(kinds: readonly ServedKind[] = allServed()): Json {
   const byPath = new Map<string, ServedKind[]>()
   for (const kind of kinds) byPath.set(pathOf(kind), [...(byPath.get(pathOf(kind)) ?? []), kind])

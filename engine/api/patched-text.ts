@@ -1,6 +1,6 @@
 /**
- * What a patch made of an object, as a refusal quotes it: the object in the order of its type, but what the patch went through in the
- * order of names.
+ * Serialises a patched object as upstream quotes it in errors: in struct order, but alphabetically in the maps that the
+ * patch touched.
  *
  * Upstream: gopkg.in/evanphx/json-patch.v4, encoding/json
  */
@@ -11,7 +11,7 @@ import type { Draft } from './object.ts'
 import type { FieldType, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
 
-/** Names under which a patch went on; undefined where it did not go at all. */
+/** The tree of paths that a patch touched. Undefined for an untouched subtree. */
 type Touched = { readonly [name: string]: Touched } | undefined
 
 type Path = { [name: string]: Path }
@@ -40,7 +40,7 @@ function typeOrder(names: readonly string[], type: TypeName): readonly string[] 
   return names.toSorted((a, b) => place(a) - place(b))
 }
 
-/** A schema that stands where something else could stand as well. */
+/** Treats a JSONSchemaProps union as a schema. */
 const asSchema = (is: FieldType | undefined): FieldType | undefined =>
   is && 'scalar' in is && is.go?.startsWith('v1.JSONSchemaPropsOr') ? { type: 'apiextensions.v1.JSONSchemaProps' } : is
 
@@ -58,7 +58,7 @@ function ordered(value: unknown, is: FieldType | undefined, touched: Touched): u
   return Object.fromEntries(inOrder.map((name) => [name, ordered(value[name], innerType(is, name), touched?.[name])]))
 }
 
-/** Of a JSON patch or a merge patch; in the order of names where there is no type. */
+/** For JSON and merge patches. Without a type, all keys are sorted. */
 export function patchedText(patched: Draft, type: TypeName | undefined, patch: Draft | readonly Draft[]): string {
   const touched = Array.isArray(patch) ? touchedByOperations(patch) : touchedByMerge(patch)
   return goJson(ordered(patched, type === undefined ? type : { type }, touched))

@@ -1,6 +1,6 @@
 /**
- * What a Pod as a whole asks for and may take, exactly: its containers run together, its init containers one after another, its sidecars
- * beside both, and the sandbox has a cost of its own. What is said for the whole Pod replaces the sum.
+ * A Pod's effective requests and limits: the larger of the app containers' sum and the init containers' peak, both
+ * including sidecars, plus overhead. Pod-level resources override the container values.
  *
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
  */

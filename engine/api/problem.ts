@@ -1,5 +1,5 @@
 /**
- * What is wrong with a field, in upstream's words. A list of problems becomes the causes of a 422.
+ * A field validation error. A list of them becomes the causes of a 422 Invalid response.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
  */
@@ -19,6 +19,6 @@ export interface Problem {
   readonly type: ProblemType
   /** `spec.containers[0].image` */
   readonly field: string
-  /** The whole text behind the field: `Invalid value: "x": must be …`. */
+  /** The text after the field path: `Invalid value: "x": must be …`. */
   readonly message: string
 }

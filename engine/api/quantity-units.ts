@@ -1,9 +1,9 @@
 /**
- * Quantities of resources as numbers, and back in the spelling that upstream prefers: thousandths of a CPU with `m`,
- * bytes with the largest binary suffix that divides them.
+ * Converts resource quantities to numbers and back: CPU in millicores, bytes with the largest binary suffix that
+ * divides them.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/resource
- * Left out: amounts beyond what a double holds exactly.
+ * Left out: values beyond the exact range of a double.
  */
 import { rememberedByText } from '../std/remembered.ts'
 
@@ -28,7 +28,7 @@ const SUFFIX: Readonly<Record<string, number>> = {
 
 const QUANTITY = /^([+-]?[0-9.]+)(?:[eE]([+-]?\d+))?([a-zA-Z]*)$/
 
-/** The number a quantity stands for: CPUs, bytes, pieces. Not a quantity: 0, which validation has ruled out before. */
+/** The numeric value of a quantity. Invalid input, which validation rules out, gives 0. */
 export const amountOf = (quantity: string | number | undefined): number =>
   quantity === undefined ? 0 : read(String(quantity))
 

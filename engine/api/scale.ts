@@ -1,5 +1,5 @@
 /**
- * The Scale of an object: how many replicas it wants, how many it has, and which Pods they are.
+ * Builds the Scale of an object: desired replicas, current replicas and the Pod selector.
  *
  * Upstream: pkg/registry/apps/{deployment,replicaset,statefulset}/storage/storage.go (scaleFrom…)
  */
@@ -17,7 +17,6 @@ export interface Scale extends KubeObject {
   readonly status?: { readonly replicas: number; readonly selector?: string }
 }
 
-/** Where kinds that are built in keep their replicas. */
 const BUILT_IN: ScalePaths = { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' }
 
 export const pathsOf = ({ custom }: ServedKind): ScalePaths => custom?.subresources?.scale ?? BUILT_IN

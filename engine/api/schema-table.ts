@@ -1,9 +1,9 @@
 /**
- * The table of built-in types and kinds, read from the generated text when someone asks and remembered. Everything that
- * must know what an object may hold (decoding, defaults, patches, apply, explain, discovery) asks here.
+ * The scheme: the table of built-in types and kinds, parsed on demand from the generated text. Decoding, patching,
+ * apply, explain and discovery all use it.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/scheme.go
- * Left out: kinds and versions that v1.36 serves only when asked to (alpha and beta).
+ * Left out: alpha and beta APIs, which v1.36 disables by default.
  */
 
 import { remembered } from '../std/remembered.ts'
@@ -19,7 +19,10 @@ export interface GeneratedTypes {
   readonly enums: Readonly<Record<string, string>>
 }
 
-/** The form of schema.generated.json. Types that not every cluster needs are in schema-seldom.generated.json. Keys of `kinds` are `apps/v1`. */
+/**
+ * The format of schema.generated.json. Less common types are in a second generated file. Keys of `kinds` look like
+ * `apps/v1`.
+ */
 export interface GeneratedSchema extends GeneratedTypes {
   readonly kinds: Readonly<Record<string, readonly (readonly string[])[]>>
 }
@@ -30,9 +33,9 @@ const OTHER_GROUPS: GeneratedTypes = otherGroups
 
 const groupVersionOf = (name: TypeName): string => name.slice(0, name.lastIndexOf('.'))
 
-/** Reads types of one of the two tables by name; null for one that is not in it. */
+/** A lookup in one of the two tables. It returns null for an unknown type. */
 function typesFrom(table: GeneratedTypes): (name: TypeName) => ObjectType | null {
-  /** Lines by type name, found without reading them. */
+  /** Unparsed lines by type name. */
   const linesOf = once((groupVersion: string): ReadonlyMap<string, string> => {
     const lines = table.types[groupVersion]?.split('\n') ?? []
     return new Map(lines.map((line) => [`${groupVersion}.${/^\w+/.exec(line)![0]}`, line]))
@@ -49,7 +52,7 @@ function typesFrom(table: GeneratedTypes): (name: TypeName) => ObjectType | null
   }
 }
 
-/** A pure function of a string that works only once for each. */
+/** Memoizes a function of a string. */
 function once<T>(compute: (key: string) => T): (key: string) => T {
   const known = new Map<string, T>()
   return (key) => {
@@ -66,19 +69,18 @@ const seldomType = typesFrom(OTHER_GROUPS)
 
 const findType = once((name: TypeName): ObjectType | null => commonType(name) ?? seldomType(name))
 
-/** Whether a type is of those that every cluster needs: all that a Pod is made of is among them. */
+/** Whether a type is in the main table, which includes everything that a Pod contains. */
 export const isCommonType = (name: TypeName): boolean => commonType(name) !== null
 
 export const hasType = (name: TypeName): boolean => findType(name) !== null
 
-/** The type of this name; a name that is not in the table is a mistake of ours. */
+/** Throws for an unknown name, which is a programming error. */
 export function typeOf(name: TypeName): ObjectType {
   const type = findType(name)
   if (!type) throw new Error(`no type ${name} in the schema`)
   return type
 }
 
-/** Names of all types. */
 export const allTypes = (): readonly TypeName[] =>
   [SCHEMA, OTHER_GROUPS].flatMap(({ types }) =>
     Object.entries(types).flatMap(([groupVersion, text]) =>
@@ -139,7 +141,7 @@ export const resourceNameOf = remembered(
   ({ plural, group }: ServedKind): ResourceName => (group ? `${plural}.${group}` : plural),
 )
 
-/** First one wins: the preferred version comes first. */
+/** The first entry wins, which is the preferred version. */
 function indexBy(keyOf: (kind: ServedKind) => string): () => ReadonlyMap<string, ServedKind> {
   let index: Map<string, ServedKind> | undefined
   return () => {
@@ -161,7 +163,7 @@ export const servedKind = (resource: ResourceName, version?: string): ServedKind
 export const kindFor = (group: string, version: string, kind: string): ServedKind | undefined =>
   byGroupVersionKind().get(`${joinGroupVersion(group, version)} ${kind}`)
 
-/** The same by what objects carry: `apps/v1`, `Deployment`. */
+/** Looks up a kind by an object's apiVersion and kind. */
 export const kindOfObject = (apiVersion: string, kind: string): ServedKind | undefined =>
   byGroupVersionKind().get(`${apiVersion} ${kind}`)
 
@@ -183,8 +185,7 @@ function stepInto(is: FieldType, name: string): Field | FieldType | undefined {
 const typeIn = (found: Field | FieldType): FieldType => ('is' in found ? found.is : found)
 
 /**
- * The field at the end of a path of names (`['spec', 'containers', 'image']`). Lists are stepped through of themselves;
- * keys of maps and positions of lists may stand in the path.
+ * The field at a path such as `['spec', 'containers', 'image']`. List indexes are optional, and map keys are allowed.
  */
 export function fieldAt(type: TypeName, path: readonly string[]): Field | undefined {
   let is: FieldType = { type }

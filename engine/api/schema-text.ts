@@ -1,17 +1,18 @@
 /**
- * How the table of types is written down: one line of text a type, one word a field. It is a fifth of the same in JSON
- * and is read type by type, when someone asks.
+ * Parses the compact text format of the type table: one line per type and one token per field. It is a fifth of the
+ * size of JSON and is parsed per type on demand.
  *
- * A word is a name, marks, a colon and a type, and what follows:
- *   `name!`   required and always written; `+` always written; `^` required; `*` a pointer; `?` one that is always written
- *   `:i`      int32; the other letters are in `SCALARS`; nothing is a string; a capital begins a type of the same group and
- *             version, one with dots is a full name; `[x` a list of x, `{x` a map of strings to x
- *   `=Go`     the name of the Go type, the version left out when it is the table's own
- *   `@a,b`    a list that is a map by these keys, `@` a set; `~key`, `~` merge patch; `%` keeps keys, `%%` replaces; `&` atomic
- *   `>Handler` the fields that follow are in an embedded struct, until the next `>`
- *   `#7`      the protobuf number when it is not one more than the field's before; `|TCP` the default
+ * A token is a name, marks, a colon, a type and suffixes:
+ * `name!` required and always present; `+` always present; `^` required; `*` a pointer; `?` an always-present pointer
+ * `:i` int32 (see `SCALARS`; the default is string); a capitalised name is a type of the same group version, a dotted
+ * name is fully qualified; `[x` a list of x, `{x` a map of x
+ * `=Go` the Go type name, without the version if it is the table's own
+ * `@a,b` a map list with these keys, `@` a set; `~key`, `~` patch strategy merge; `%` retainKeys, `%%` replace; `&`
+ * atomic
+ * `>Handler` the following fields are in an embedded struct, until the next `>`
+ * `#7` the protobuf number, if it is not the previous one plus one; `|TCP` the default
  *
- * Left out: nothing; the enumerations stand in lines of their own (`RestartPolicy Always Never`).
+ * Enumerations are on separate lines.
  */
 import type { Field, FieldType, ObjectType, Scalar, TypeName } from './schema.ts'
 
@@ -40,7 +41,7 @@ const MARKS: Readonly<Record<string, Pick<Field, 'required' | 'presence'>>> = {
   '!?': { required: true, presence: 'null' },
 }
 
-/** What the words of one group and version are read against. */
+/** The context for parsing the types of one group version. */
 export interface Home {
   /** `core.v1` */
   readonly groupVersion: string
@@ -102,7 +103,7 @@ function fieldFrom(word: string, home: Home, before: number): readonly [name: st
   return [name!, field]
 }
 
-/** A type from its line: `PodSpec volumes:[Volume@name~name% …`; `&` behind the name says that it is atomic. */
+/** Parses a line such as `PodSpec volumes:[Volume@name~name% …`. A `&` after the name marks an atomic type. */
 export function typeFromLine(line: string, home: Home): ObjectType {
   const [head, ...words] = line.split(' ')
   const fields: Record<string, Field> = {}

@@ -1,8 +1,7 @@
 /**
- * The shape of every built-in type, as data. One table of types is the source of strict decoding, defaulting of
- * structure, merge keys, server-side apply, `explain`, OpenAPI and the search's generators; a CustomResourceDefinition
- * brings more types of the same form at run time. The table is generated: `npm run generate` writes
- * `schema.generated.json` from published packages.
+ * The schema of built-in types, as data. One table drives strict decoding, merge keys, server-side apply, `explain`,
+ * OpenAPI and the checker's generators. `npm run generate` writes it to `schema.generated.json` from published
+ * packages.
  *
  * Upstream: the OpenAPI document of kube-apiserver v1.36.
  */
@@ -39,24 +38,24 @@ export interface Field {
   readonly is: FieldType
   readonly required?: true
   /**
-   * What becomes of an empty value. `pointer`: it is kept, only null is dropped. `always`: the field is written even
-   * when nobody named it (`""`, `0`, `{}`, null for lists and maps). `null`: it is a pointer that is always written.
-   * Absent: empty values are dropped; structs and other values that read themselves are pointers.
+   * How an empty value is serialised. `pointer`: it is kept and only null is dropped. `always`: the field has no
+   * omitempty, so it is present even when unset. `null`: a pointer without omitempty. Absent: empty values are dropped,
+   * and structs and custom-marshalled types count as pointers.
    */
   readonly presence?: 'pointer' | 'always' | 'null'
   /** The number of the field in the protobuf message; 0 when it has none. */
   readonly number: number
   /** The embedded Go struct that the field is in, as decoding errors print it: `ProbeHandler`. */
   readonly embedded?: string
-  /** How server-side apply sees a list: one value, a set of scalars, or a map by keys. Lists without it are atomic. */
+  /** The list's merge type for server-side apply. The default is atomic. */
   readonly listType?: 'atomic' | 'set' | 'map'
   readonly listKeys?: readonly string[]
-  /** Maps and structs that server-side apply takes as one value. */
+  /** An atomic map or struct for server-side apply. */
   readonly atomic?: true
   /** Strategic merge patch. */
   readonly patch?: 'merge' | 'replace' | 'retainKeys' | 'merge,retainKeys'
   readonly patchKey?: string
-  /** What an absent field means, where the schema itself says so: the key of a list may be left out then. */
+  /** The schema default. It allows a list key to be omitted. */
   readonly default?: string | number
 }
 
@@ -64,20 +63,20 @@ export interface ObjectType {
   /** Upstream's Go name, as decoding errors print it: `PodSpec`. */
   readonly goName: string
   readonly atomic?: true
-  /** In the order of the Go struct, which is the order in which errors and `explain` follow. */
+  /** In Go struct order, which errors and `explain` follow. */
   readonly fields: Readonly<Record<string, Field>>
 }
 
-/** What the definition of a custom resource says of one of its versions. */
+/** One version of a CustomResourceDefinition. */
 export interface CustomKind extends CustomResourceDefinitionVersion {
   readonly listKind: string
-  /** The version in which the store keeps it. */
+  /** The storage version. */
   readonly stored: string
-  /** Somebody else is to turn one version into another. */
+  /** The CRD uses a conversion webhook. */
   readonly asksWebhook: boolean
 }
 
-/** A kind that is served: everything the URL, discovery and the store need to know. */
+/** A served kind, with what routing, discovery and storage need. */
 export interface ServedKind {
   readonly group: string
   readonly version: string
@@ -90,7 +89,7 @@ export interface ServedKind {
   readonly categories?: readonly string[]
   readonly verbs: readonly string[]
   readonly subresources?: readonly Subresource[]
-  /** Absent for kinds that are built in. Of a custom resource `type` says only what all objects have. */
+  /** Set for custom resources, whose `type` covers only metadata. */
   readonly custom?: CustomKind
 }
 

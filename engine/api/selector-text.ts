@@ -1,5 +1,5 @@
 /**
- * Label selectors as text, as `kubectl get -l` and the API's queries spell them.
+ * Parses label selector strings, as used by `kubectl get -l` and the labelSelector parameter.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/labels/selector.go
  */
@@ -26,7 +26,7 @@ const SYMBOLS: ReadonlySet<string> = new Set([')', '(', ',', '!', '==', '=', '!=
 const SPECIAL = '=!(),><'
 const SPACE = ' \t\r\n'
 
-/** The longest symbol at `start`. A special letter that makes no symbol is an error. */
+/** The longest symbol at `start`. */
 function symbolAt(text: string, start: number): Token {
   const two = text.slice(start, start + 2)
   const symbol = SYMBOLS.has(two) ? two : text.charAt(start)
@@ -54,7 +54,6 @@ function tokensOf(text: string): readonly Token[] {
   return [...tokens, { type: 'end', text: '' }]
 }
 
-/** Where the parser stands. Local to one parse. */
 interface Cursor {
   readonly tokens: readonly Token[]
   next: number
@@ -64,7 +63,7 @@ const mistake = (text: string): SelectorMistake => ({ mistake: text })
 const expected = (found: Token, what: string): SelectorMistake => mistake(`found '${found.text}', expected: ${what}`)
 const failed = (value: object): value is SelectorMistake => 'mistake' in value
 
-/** In places for keys and values the words `in` and `notin` are names like any other. */
+/** As keys or values, `in` and `notin` are ordinary identifiers. */
 const asValue = (token: Token): Token =>
   token.type === 'in' || token.type === 'notin' ? { type: 'identifier', text: token.text } : token
 
@@ -93,7 +92,7 @@ function parseOperator(cursor: Cursor): Operator | SelectorMistake {
   return OPERATORS[token.type] ?? expected(token, 'in, notin, =, ==, !=, gt, lt')
 }
 
-/** What stands between two commas may be nothing, which is the empty value. */
+/** Consecutive commas denote the empty value. */
 function parseIdentifiers(cursor: Cursor): readonly string[] | SelectorMistake {
   const values = new Set<string>()
   for (;;) {
@@ -144,7 +143,7 @@ const OPERAND: Readonly<Partial<Record<Operator, (values: readonly string[]) => 
   lt: (values) => OPERAND.gt!(values),
 }
 
-/** What is wrong with a requirement whose grammar is right. */
+/** Validates the values of a syntactically correct requirement. */
 function requirementMistake({ key, operator, values }: Requirement): string | undefined {
   const mistakes = [OPERAND[operator]?.(values)]
   values.forEach((value, index) => void mistakes.push(invalidAt(`values[${index}][${key}]`, value, labelValue(value))))

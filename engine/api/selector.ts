@@ -1,6 +1,5 @@
 /**
- * Label selectors: how Services find Pods, controllers their own, and people what they look for. There are two spellings,
- * the text of `kubectl get -l` (selector-text.ts) and the LabelSelector inside objects; both become the same list of requirements.
+ * Label selector matching. Selector strings and LabelSelector objects both become a list of requirements.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/labels/selector.go, apis/meta/v1/helpers.go
  */
@@ -14,7 +13,7 @@ export interface Requirement {
   readonly values: readonly string[]
 }
 
-/** All of them must hold. None holds for everything. */
+/** All requirements must match. An empty list matches everything. */
 export type Selector = readonly Requirement[]
 
 export type Labels = Readonly<Record<string, string>>
@@ -85,7 +84,7 @@ const requirementsOf = remembered((selector: LabelSelector): Selector | undefine
   return requirements.sort(byKey)
 })
 
-/** What a LabelSelector asks for. An absent one selects nothing, which is said by `undefined`; an empty one everything. */
+/** An absent LabelSelector gives undefined, which selects nothing. An empty one selects everything. */
 export const selectorOf = (selector: LabelSelector | undefined): Selector | undefined =>
   selector && requirementsOf(selector)
 

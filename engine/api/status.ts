@@ -1,6 +1,5 @@
 /**
- * How the API says no: a Status object with a code for programs, a reason for code and a message for people.
- * What may happen is such a value; what must not happen throws.
+ * The Status object with which the API reports errors. Expected failures are Status values; only bugs throw.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
  */

@@ -1,7 +1,6 @@
 /**
- * Strategic merge patch: like a merge patch, but lists whose items have a name (containers by `name`, ports by `port`) are merged item
- * by item, and directives (`$patch`, `$retainKeys`, `$setElementOrder`, `$deleteFromPrimitiveList`) say what cannot be said by
- * leaving out.
+ * Strategic merge patch. Lists with a merge key are merged item by item, and the directives `$patch`, `$retainKeys`,
+ * `$setElementOrder` and `$deleteFromPrimitiveList` are supported.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/strategicpatch
  */
@@ -20,7 +19,7 @@ export interface PatchMistake {
   readonly mistake: string
 }
 
-/** The first mistake that was found, if any. Local to one patch. */
+/** Holds the first error of one patch. */
 interface Trouble {
   mistake?: PatchMistake
 }
@@ -35,11 +34,11 @@ const RETAIN_KEYS = '$retainKeys'
 const ORDER_PREFIX = '$setElementOrder/'
 const DELETE_PREFIX = '$deleteFromPrimitiveList/'
 
-/** How a field is patched: what it holds, and the key by which its items are told apart. */
+/** A field's element type, patch strategy and merge key. */
 interface Rule {
   readonly inside: TypeName | undefined
   readonly merges: boolean
-  /** A map that a patch gives anew and whole. */
+  /** The patch strategy is `replace`. */
   readonly replaces: boolean
   readonly key: string | undefined
 }
@@ -59,7 +58,6 @@ const ruleOf = (field: Field): Rule => ({
   key: field.patchKey,
 })
 
-/** Worked out once for each field of the schema. */
 const rules = new Map<Field, Rule>()
 
 function ruleFor(type: TypeName | undefined, name: string): Rule {
@@ -72,10 +70,10 @@ function ruleFor(type: TypeName | undefined, name: string): Rule {
 
 const isDirective = (key: string): boolean => key === PATCH || key === RETAIN_KEYS || key.startsWith(ORDER_PREFIX)
 
-/** A map with a directive changes what is there, and says nothing where there is none. */
+/** A map with a `$patch` directive is ignored where the original has no value. */
 const isDirected = (value: Json): boolean => isMap(value) && PATCH in value
 
-/** Whether a part of a patch changes and removes nothing, so that it can be taken as it is. */
+/** Whether a patch value has no nulls or `$patch` directives, so that it can be used as it is. */
 function isPlain(value: Json): boolean {
   if (typeof value !== 'object' || value === null) return value !== null
   if (Array.isArray(value)) return value.every(isPlain)
@@ -84,7 +82,7 @@ function isPlain(value: Json): boolean {
   return true
 }
 
-/** What a patch says where there was nothing: without what it would change or remove. Its other directives are unknown fields there. */
+/** A patch value for a new field, without nulls and `$patch` maps. Other directives remain as unknown fields. */
 const plain = (value: Json): Json => (isPlain(value) ? value : stripped(value))
 
 function stripped(value: Json): Json {
@@ -107,7 +105,7 @@ const hasDirectives = (patch: JsonMap): boolean => {
   return false
 }
 
-/** Most patches have no directives: their fields are gone through once. */
+/** Fast path for patches without directives. */
 function mergeFields(original: JsonMap, patch: JsonMap, type: TypeName | undefined, trouble: Trouble): JsonMap {
   let result: Record<string, Json> | undefined
   for (const key in patch) {
@@ -140,7 +138,7 @@ function mergeMaps(original: JsonMap, patch: JsonMap, type: TypeName | undefined
 const fieldOf = (key: string): string =>
   key.startsWith(ORDER_PREFIX) || key.startsWith(DELETE_PREFIX) ? key.slice(key.indexOf('/') + 1) : key
 
-/** Whether the patched map holds the very values that were there. */
+/** Whether all patched fields are reference-equal to the original ones. */
 function changesNothing(original: JsonMap, patch: JsonMap, result: JsonMap): boolean {
   if (RETAIN_KEYS in patch) return false
   for (const key in patch) {
@@ -150,7 +148,7 @@ function changesNothing(original: JsonMap, patch: JsonMap, result: JsonMap): boo
   return true
 }
 
-/** `$retainKeys` clears everything that it does not name; it must name whatever the patch sets. */
+/** `$retainKeys` clears all unlisted keys, and must list every key that the patch sets. */
 function retained(original: JsonMap, patch: JsonMap, trouble: Trouble): JsonMap {
   const kept = patch[RETAIN_KEYS]
   if (kept === undefined) return original
@@ -188,14 +186,12 @@ function mergeValues(original: Json, patch: Json, rule: Rule, trouble: Trouble):
   return plain(patch)
 }
 
-// ---- lists ----
-
 const keyIn = (item: Json, key: string | undefined): Json => (key === undefined ? item : (item as JsonMap)[key])
 
 const noMergeKey = (item: JsonMap, key: string): string =>
   `map: ${goValue(item)} does not contain declared merge key: ${key}`
 
-/** Carries out the items that are directives. */
+/** Applies list items that are `$patch` directives. */
 function specialItems(original: List, patch: List, key: string, trouble: Trouble): readonly [List, List] {
   let left = original
   let replaces = false
@@ -225,7 +221,9 @@ function mergeItems(original: List, patch: List, key: string, inside: TypeName |
   return result
 }
 
-/** Where each item of the patch stands already; undefined unless all of them do, in the patch's order and without directives. */
+/**
+ * The index of each patch item in the original. Undefined unless all exist in the same order and have no directives.
+ */
 function places(original: List, patch: List, key: string): readonly number[] | undefined {
   const found: number[] = []
   let at = 0
@@ -238,7 +236,6 @@ function places(original: List, patch: List, key: string): readonly number[] | u
   return found
 }
 
-/** Items that are there already are patched where they stand. */
 function mergeInPlace(original: List, patch: List, at: readonly number[], rule: Rule, trouble: Trouble): List {
   let result: Json[] | undefined
   for (const [index, item] of patch.entries()) {
@@ -276,7 +273,7 @@ const positionIn = (order: List, item: Json, key: string | undefined): number =>
 const sortedBy = (items: List, order: List, key: string | undefined): List =>
   [...items].sort((a, b) => positionIn(order, a, key) - positionIn(order, b, key))
 
-/** Items that the patch names stand in its order, the others in theirs; between the two the server's order decides. */
+/** Patched items follow the patch's order. The others are interleaved by the server's order. */
 function inOrder(merged: List, wanted: List, server: List, key: string | undefined): List {
   const isWanted = (item: Json) => positionIn(wanted, item, key) >= 0
   const named = sortedBy(merged.filter(isWanted), wanted, key)
@@ -299,9 +296,7 @@ function interleaved(left: List, right: List, place: (item: Json) => number): Li
   return [...result, ...left.slice(i), ...right.slice(j)]
 }
 
-// ---- $setElementOrder ----
-
-/** Lists for which the patch gives an order are merged here; returns their names. */
+/** Merges the lists that have a `$setElementOrder`, and returns their names. */
 function applyOrders(
   result: Record<string, Json>,
   patch: JsonMap,
@@ -334,7 +329,7 @@ function applyOrder(
   result[name] = inOrder(merged, order, original ?? [], rule.key)
 }
 
-/** The patch must come in the order that it demands. */
+/** The patch's items must be in `$setElementOrder` order. */
 function checkOrder(patch: List, order: List, key: string | undefined, trouble: Trouble): void {
   const kept = patch.filter((item) => !isMap(item) || item[PATCH] === undefined)
   let next = 0
@@ -346,7 +341,6 @@ function checkOrder(patch: List, order: List, key: string | undefined, trouble: 
     )
 }
 
-/** The patched object, or what is wrong with the patch. */
 export function strategicMerge(original: JsonMap, patch: JsonMap, type: TypeName): JsonMap | PatchMistake {
   const trouble: Trouble = {}
   const result = mergeMaps(original, patch, type, trouble)

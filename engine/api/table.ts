@@ -1,5 +1,5 @@
 /**
- * Objects as a table: the server decides the columns and writes the cells, so that every client shows the same.
+ * Server-side printing: the column definitions and cells of a Table.
  *
  * Upstream: pkg/printers, staging/src/k8s.io/apiserver/pkg/registry/rest/table.go
  */
@@ -30,12 +30,12 @@ export interface Table {
   readonly rows: readonly TableRow[]
 }
 
-/** What a column of a resource is about; empty where the words are not at hand. */
+/** Returns a column's description, or an empty string if descriptions are not loaded. */
 export type ColumnTexts = (resource: ResourceName, column: string) => string
 
 const lent: { texts: ColumnTexts } = { texts: () => '' }
 
-/** The words are only of use to those who read tables over HTTP: they are lent by whoever opens that door. */
+/** Only HTTP clients need descriptions, so the HTTP server registers them. */
 export function lendColumnTexts(texts: ColumnTexts): void {
   lent.texts = texts
 }

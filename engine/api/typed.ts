@@ -1,7 +1,6 @@
 /**
- * An object as Go prints it after reading it into its type: fields in the order of the struct, and those that are always
- * written (`status: {}`, `resources: {}`) there even when nobody named them. The commands that change Pod templates and those
- * that create from flags show such objects.
+ * Formats an object as Go serialises its struct: fields in declaration order, including always-present ones such as
+ * `status: {}`. `kubectl set` and `kubectl create` print objects this way.
  *
  * Upstream: the types of k8s.io/api and their json tags.
  */
@@ -19,7 +18,7 @@ const isEmptyValue = (value: Tree): boolean =>
   (isList(value) && value.length === 0) ||
   (isMap(value) && Object.keys(value).length === 0)
 
-/** What Go writes for a field nobody set that is always written. */
+/** The serialised zero value of an always-present field. */
 function zeroOf(is: FieldType): Tree {
   if ('type' in is) return typedAs({}, is.type)
   if ('list' in is || 'map' in is) return null
@@ -38,7 +37,7 @@ function typedValue(value: Tree, is: FieldType): Tree {
   return value
 }
 
-/** Go leaves out no struct, however empty. */
+/** omitempty does not apply to structs. */
 const isStruct = (is: FieldType): boolean => 'type' in is || ('scalar' in is && is.scalar === 'intOrString')
 
 function fieldValue(value: Tree | undefined, field: Field): Tree | undefined {
@@ -47,7 +46,7 @@ function fieldValue(value: Tree | undefined, field: Field): Tree | undefined {
   return field.presence === undefined && !isStruct(field.is) && isEmptyValue(typed) ? undefined : typed
 }
 
-/** Fields that Go leaves out when their struct is empty (`omitzero`): the one that people would otherwise see everywhere. */
+/** Fields tagged `omitzero`. */
 const OMITTED_WHEN_ZERO = new Set(['creationTimestamp'])
 
 function typedAs(value: TreeMap, type: TypeName): TreeMap {
@@ -60,7 +59,7 @@ function typedAs(value: TreeMap, type: TypeName): TreeMap {
   return result
 }
 
-/** The object in its type's form; an object of no built-in type as it is. */
+/** Objects that are not of a built-in kind are returned unchanged. */
 export function typedObject(object: TreeMap): TreeMap {
   const kind = kindOfObject(String(object.apiVersion), String(object.kind))
   return kind ? typedAs(object, kind.type) : object
@@ -71,10 +70,10 @@ const sorted = (value: Tree): Tree => {
   return isMap(value) ? Object.fromEntries(sortedKeysOf(value).map((key) => [key, sorted(value[key]!)])) : value
 }
 
-/** Groups of others have a dot in their name. */
+/** Matches third-party API groups: dotted, and not under k8s.io. */
 const FOREIGN = /^(?!.*\.k8s\.io\/).*\..*\//
 
-/** What the server stores, as it writes it: Go's structs in their order, and maps and what it has no type of by the alphabet. */
+/** Orders fields as the API server does: structs in declaration order, and maps and custom resources alphabetically. */
 export function asWritten(body: TreeMap): TreeMap {
   const { apiVersion, kind, items } = body
   const isOfMany = isList(items) && typeof kind === 'string' && kind.endsWith('List')
@@ -90,7 +89,7 @@ export function asWritten(body: TreeMap): TreeMap {
 export const isBuiltIn = (object: TreeMap): boolean =>
   kindOfObject(String(object.apiVersion), String(object.kind)) !== undefined
 
-/** Why an object of a built-in type is none, in Go's words. */
+/** The decoding error of a built-in object, if any. */
 export function typeProblem(object: TreeMap): string | undefined {
   const kind = kindOfObject(String(object.apiVersion), String(object.kind))
   return kind && decode(object, kind.type, 'Ignore').error

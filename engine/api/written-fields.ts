@@ -1,5 +1,5 @@
 /**
- * Which fields of a type stand in an object that is written down: some always, as empty as they are; some only when they say something.
+ * Which fields of a type are serialised, following Go's omitempty rules.
  *
  * Upstream: encoding/json/encode.go (omitempty), the json tags of staging/src/k8s.io/api
  */
@@ -9,9 +9,9 @@ import { typeOf } from './schema-table.ts'
 export interface WrittenField {
   readonly name: string
   readonly is: FieldType
-  /** Whether this value is written at all. */
+  /** Whether this value is serialised. */
   readonly isWritten: (value: unknown) => boolean
-  /** What is written when there is none; undefined when nothing is. */
+  /** The serialised value of an unset field, or undefined if it is omitted. */
   readonly absent: unknown
 }
 
@@ -22,7 +22,7 @@ export const isNotEmpty = (value: unknown): boolean =>
 
 const PLAIN = new Set<Scalar>(['string', 'boolean', 'int32', 'int64', 'double', 'bytes'])
 
-/** Plain scalars, lists and maps are left out when they are empty; everything else is a pointer, left out when absent. */
+/** Plain scalars, lists and maps are omitted when empty. Other types are pointers, omitted only when unset. */
 const isPlain = (is: FieldType): boolean => !('type' in is) && (!('scalar' in is) || PLAIN.has(is.scalar))
 
 const EMPTY_SCALARS: Readonly<Record<Scalar, unknown>> = {
@@ -39,7 +39,7 @@ const EMPTY_SCALARS: Readonly<Record<Scalar, unknown>> = {
   any: null,
 }
 
-/** What Go writes for a value that nobody set. */
+/** Go's serialised zero value. */
 function emptyValue(is: FieldType): unknown {
   if ('type' in is) {
     const always = writtenFieldsOf(is.type).filter(({ absent }) => absent !== undefined)

@@ -1,5 +1,5 @@
 /**
- * A Pod that gets its node, and the short way in which the scheduler gives it. Everybody else comes through the door in doors/binding.ts.
+ * Binds a Pod to a node, with a fast path for the scheduler. Other clients use subresources/binding.ts.
  *
  * Upstream: pkg/registry/core/pod/storage/storage.go (BindingREST)
  */
@@ -26,7 +26,6 @@ export interface Binding {
   readonly target?: { readonly kind?: string; readonly name?: string }
 }
 
-/** Why this Pod cannot be bound. */
 export function obstacle({ metadata, spec }: Pod): string | undefined {
   if (metadata.deletionTimestamp !== undefined)
     return `pod ${metadata.name} is being deleted, cannot be assigned to a host`
@@ -34,7 +33,7 @@ export function obstacle({ metadata, spec }: Pod): string | undefined {
   return spec?.schedulingGates?.length ? `pod ${metadata.name} has non-empty .spec.schedulingGates` : undefined
 }
 
-/** The condition is written anew, without the generation that an earlier one may have observed. */
+/** Replaces the condition, dropping any observedGeneration. */
 function scheduled(conditions: readonly PodCondition[] = [], now: string): readonly PodCondition[] {
   const before = conditions.find(({ type }) => type === 'PodScheduled')
   const condition: PodCondition = {
@@ -52,10 +51,10 @@ interface Moment {
 
 let last: Moment = { now: '' }
 
-/** The very same moment for all that is bound in it. */
+/** Interns the timestamp, for use as a memoization key. */
 const momentOf = (now: string): Moment => (last.now === now ? last : (last = { now }))
 
-/** Pods that began alike and are bound in the same second go on alike. */
+/** Pods with the same status that are bound in the same second share the result. */
 const boundStatus = rememberedWhile((before: PodStatus, { now }: Moment): PodStatus => {
   const { nominatedNodeName, ...status } = before
   return { ...status, conditions: scheduled(before.conditions, now) }
@@ -79,7 +78,7 @@ const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: '
 
 export const BOUND: Response = { code: 201, body: DONE }
 
-/** What the scheduler does all day, in one step where nothing stands in the way; undefined where something may. */
+/** Fast path for the scheduler's bindings. Returns undefined if the full handler is needed. */
 export function bindAtOnce(
   server: ApiServer,
   { namespace, name, body, options }: Request,

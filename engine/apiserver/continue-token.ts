@@ -1,5 +1,5 @@
 /**
- * The token that a list ends with when there is more: at which version the list was taken, and where to go on.
+ * The continue token of a paginated list: the list's resourceVersion and the next key.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/continue.go
  */
@@ -9,9 +9,9 @@ import { goQuote } from '../std/go-text.ts'
 import { parseJson, withPlainNumbers } from '../std/json.ts'
 
 export interface ContinueToken {
-  /** -1: go on in whatever is there now. */
+  /** -1 continues at the latest revision. */
   readonly version: number
-  /** Keys below the resource, from this one on: `sandbox/b\0` of all, `b\0` in a namespace. */
+  /** The next key: `sandbox/b\0` across namespaces, `b\0` within one. */
   readonly start: string
 }
 
@@ -31,7 +31,7 @@ const wrong = (text: string): TokenMistake => ({ mistake: `continue key is not v
 
 type Json = { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown }
 
-/** What is no text at all is told by its first byte. */
+/** Invalid UTF-8 is reported by its first byte, as in Go. */
 function parsed(bytes: readonly number[]): Json | TokenMistake {
   const text = utf8TextOf(bytes)
   const [first = 0] = bytes
@@ -48,14 +48,14 @@ function parsed(bytes: readonly number[]): Json | TokenMistake {
     : wrong(`json: cannot unmarshal ${kind} into Go value of type storage.continueToken`)
 }
 
-/** The first letter that no base64 has there, or a last one that is alone. */
+/** The offset of the first invalid base64 character, or of a dangling last one. */
 function illegalAt(token: string): number | undefined {
   const foreign = token.search(/[^A-Za-z0-9_-]/)
   if (foreign >= 0) return foreign
   return token.length % 4 === 1 ? token.length - 1 : undefined
 }
 
-/** A path that climbs out of the collection is not one of ours. */
+/** Rejects keys that escape the collection. */
 const isClean = (start: string): boolean => !`/${start}`.includes('/../') && !start.startsWith('/')
 
 const withoutRoot = (start: string): string => (start.startsWith('/') ? start.slice(1) : start)

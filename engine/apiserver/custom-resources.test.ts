@@ -45,7 +45,7 @@ const definition = {
 
 const RESOURCE = 'customresourcedefinitions.apiextensions.k8s.io'
 
-/** A server on which Things are established, as the controller of definitions does it. */
+/** A server with an established CRD for Things. */
 function client() {
   let server = newApiServer()
   const ask = (request: Partial<Request> & Pick<Request, 'verb'>): Response => {

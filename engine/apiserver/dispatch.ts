@@ -43,7 +43,7 @@ function answered(exchange: Exchange): Response {
 
 const isList = (body: Response['body']): body is ObjectList => 'items' in body
 
-/** What is read shows what is worked out only when somebody looks. */
+/** Adds the fields that are computed on read. */
 function presented(response: Response, request: Request, { present }: AtServer): Response {
   const { body } = response
   if (!present || request.trusted || request.subresource || isStatus(body)) return response
@@ -54,13 +54,12 @@ function presented(response: Response, request: Request, { present }: AtServer):
 
 const isGuard = ({ group }: Resource): boolean => group === 'admissionregistration.k8s.io'
 
-/** The next object with the same beginning gets another name, also when this one was refused after it had got its own. */
+/** Advances the generateName counter, even if the request failed after its name was generated. */
 function named(server: ApiServer, { request, resource, object, key }: Exchange): ApiServer {
   const prefix = request.verb === 'create' && key ? object?.metadata.generateName : undefined
   return prefix ? countingName(server, resource.name, request.namespace, prefix) : server
 }
 
-/** The server after the object is written. */
 function written(server: ApiServer, exchange: Exchange): ApiServer {
   const changed = withStore(server, exchange.store)
   if (changed === server) return server

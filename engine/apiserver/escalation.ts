@@ -1,8 +1,9 @@
 /**
- * Nobody gives away what he does not have: who writes a role, or binds somebody to one, must hold all that it grants, or be allowed to
- * `escalate` roles or to `bind` this one.
+ * RBAC privilege escalation prevention. To write a role or binding, a user must hold every permission it grants, or
+ * have the `escalate` or `bind` verb.
  *
- * Upstream: pkg/registry/rbac/{escalation_check.go,validation/rule.go}, component-helpers/auth/rbac/validation/policy_comparator.go
+ * Upstream: pkg/registry/rbac/{escalation_check.go,validation/rule.go},
+ * component-helpers/auth/rbac/validation/policy_comparator.go
  */
 import { equalJson } from '../api/equal.ts'
 import type { KubeObject } from '../api/object.ts'
@@ -25,7 +26,7 @@ import {
 } from './rbac.ts'
 import { forbidden, notFound } from './refusals.ts'
 
-/** One verb on one thing. */
+/** One verb on one resource or path. */
 interface Atom {
   readonly verb: string
   readonly group: string
@@ -70,11 +71,11 @@ function described({ group, resource, name, path }: Atom, verbs: readonly string
   return `{${what}${name === undefined ? '' : `, ResourceNames:${quoted([name])}`}, Verbs:${quoted(verbs)}}`
 }
 
-/** Verbs on one resource go together. */
+/** Groups verbs by resource. */
 const thingOf = ({ verb, group, resource, name, path }: Atom): string =>
   JSON.stringify(path === undefined ? [group, resource, name] : [path, verb])
 
-/** A line for each thing, with all verbs that are missing on it. */
+/** One line per resource, with its missing verbs. */
 function summary(missing: readonly Atom[]): string {
   const lines = [...new Set(missing.map(thingOf))].map((thing) => {
     const atoms = missing.filter((atom) => thingOf(atom) === thing)
@@ -86,7 +87,7 @@ function summary(missing: readonly Atom[]): string {
   return lines.sort().join('\n')
 }
 
-/** What the user would grant and does not hold, in upstream's words; undefined when there is nothing. */
+/** The error message for permissions that the user would grant but does not hold. */
 function excess({ request, store }: Exchange, rules: readonly PolicyRule[]): string | undefined {
   const { user, namespace = '' } = request
   const held = grantsFor(store, user, namespace).flatMap((grant) => grant.rules)
@@ -144,7 +145,7 @@ const content = ({ metadata, ...rest }: KubeObject): object => {
   return { ...rest, metadata: said }
 }
 
-/** Owners and finalizers change when something is on its way out, which is nobody's gain. */
+/** Changes to only ownerReferences and finalizers are allowed, for garbage collection. */
 const isOnItsWayOut = ({ old, object }: Exchange): boolean =>
   old !== undefined && equalJson(content(old), content(object!))
 

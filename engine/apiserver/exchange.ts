@@ -1,6 +1,6 @@
 /**
- * A request on its way through the server, and what the stages have found out about it so far. A stage looks at it and returns
- * it with something added, or a Status, which ends the request there.
+ * The state of a request in the handler pipeline. Each stage returns an updated context, or a Status that ends the
+ * request.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers
  */
@@ -15,23 +15,23 @@ import type { ApiServer, AtServer } from './server.ts'
 export interface Exchange {
   readonly request: Request
   readonly resource: Resource
-  /** The version of the resource that was asked for. */
+  /** The requested version of the resource. */
   readonly served: ServedKind
   /** Undefined while a name has yet to be generated, and for lists. */
   readonly key: Key | undefined
-  /** The object as it is stored; undefined when it is not there. */
+  /** The stored object, if it exists. */
   readonly old: KubeObject | undefined
-  /** The object as it will be stored: first what was sent, then what the stages make of it. */
+  /** The object to be stored, as transformed by the stages so far. */
   readonly object: KubeObject | undefined
   /** A body that is not an object of the resource: options, a Binding, an Eviction, a Scale. */
   readonly body: Draft | undefined
-  /** Who owns what after an apply, which settles it before anything else. */
+  /** The managedFields computed by server-side apply. */
   readonly owners: readonly ManagedFieldsEntry[] | undefined
   readonly warnings: readonly string[]
   /** The store after the write. */
   readonly store: Store
   readonly response: Response | undefined
-  /** A stage has ended the request. */
+  /** Set when a stage has rejected the request. */
   readonly refused: Status | undefined
 }
 

@@ -1,6 +1,6 @@
 /**
- * What the server does with a kind that has no folder of its own: the two doors of spec and status, a generation that counts changes of
- * what is wanted, and the few facts in which such kinds differ, as a table.
+ * The default REST strategy: separate spec and status updates, generation tracking, and a table of per-resource
+ * options.
  *
  * Upstream: pkg/registry/<group>/<kind>/strategy.go
  */
@@ -14,7 +14,7 @@ import { resourceNameOf } from '../api/schema-table.ts'
 type Parts = Readonly<Record<string, unknown>> & KubeObject & Draft
 
 interface Facts {
-  /** Counts nothing. */
+  /** The resource does not track metadata.generation. */
   readonly noGeneration?: true
   readonly createsOnUpdate?: true
   readonly needsResourceVersion?: true
@@ -64,7 +64,7 @@ const FACTS: Readonly<Record<ResourceName, Facts>> = {
   'clusterrolebindings.rbac.authorization.k8s.io': ROLE,
 }
 
-/** The part that says what is wanted; all but metadata and status where there is no spec. */
+/** The spec, or everything except metadata and status if there is none. */
 function wanted(object: Parts): unknown {
   if ('spec' in object) return object.spec
   const { metadata, status, ...rest } = object
@@ -84,7 +84,7 @@ const withoutStatus = (object: KubeObject & Draft): Parts =>
 
 type Create = NonNullable<AnyStrategy['prepareCreate']>
 
-/** What a kind adds comes after what is done for all. */
+/** Runs the kind's own hook after the generic one. */
 const inTurn =
   (first: Create, second: Create | undefined): Create =>
   (object, context) =>

@@ -1,5 +1,5 @@
 /**
- * Some names say by themselves to which groups somebody belongs: those of service accounts, of nodes, and nobody's.
+ * The groups implied by a user name, for ServiceAccounts, nodes and the anonymous user.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/{authentication/serviceaccount/util.go,endpoints/filters/impersonation.go}
  */
@@ -10,7 +10,6 @@ export const SERVICE_ACCOUNT = /^system:serviceaccount:([^:]+):([^:]+)$/
 const ANONYMOUS = 'system:anonymous'
 const NODE_PREFIX = 'system:node:'
 
-/** The groups that come with a name. */
 export function groupsOf({ name, groups }: Pick<User, 'name' | 'groups'>): readonly string[] {
   if (name === ANONYMOUS) return ['system:unauthenticated']
   const [, namespace] = SERVICE_ACCOUNT.exec(name) ?? []

@@ -18,7 +18,7 @@ interface Client {
   readonly server: () => ApiServer
 }
 
-/** A client that speaks of ConfigMaps in one namespace unless it says otherwise. */
+/** A client that defaults to ConfigMaps in one namespace. */
 function client(): Client {
   let server = newApiServer()
   let now = 0

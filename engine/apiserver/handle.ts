@@ -1,9 +1,9 @@
 /**
- * The API server: a request comes in, the next server and a response go out. Which stages a request goes through is said in plans.ts,
- * and for what is not simply an object of its kind in doors/.
+ * The API server's request handler: a pure function from server state and request to new state and response. It runs
+ * the pipeline for the request's verb or subresource.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/handler.go
- * Left out: flow control (API priority and fairness), audit.
+ * Left out: enforcement of API Priority and Fairness.
  */
 import { lookedAt } from './bootstrap/look.ts'
 import { dispatch } from './dispatch.ts'

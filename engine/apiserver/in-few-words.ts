@@ -1,6 +1,6 @@
 /**
- * What the store leaves out because it follows from the rest: who owns which field, and names that every Pod has for itself. People see
- * all of it, and what they write is kept as shortly as before.
+ * Converts between an object's compact stored form and the full form that clients see. The compact form omits derivable
+ * data: managedFields and per-Pod generated names.
  */
 
 import { equalJson } from '../api/equal.ts'
@@ -17,11 +17,11 @@ import { asServed, inStoredForm, isPod, withOwnersSpelledOut } from './versions.
 export const spelledOut = <T extends KubeObject>(object: T): T =>
   isPod(object) ? (withOwnNames(object as KubeObject as Pod) as KubeObject as T) : object
 
-/** A stored object as people see it. */
+/** A stored object as a client sees it. */
 export const asSeen = <T extends KubeObject>(resource: Resource, served: ServedKind, object: T): T =>
   withOwnersSpelledOut(served, spelledOut(asServed(resource, served, object)))
 
-/** Parts that say the same as before are the very same, so that nobody takes them for news. */
+/** Reuses unchanged top-level fields by reference, so that they are not treated as changes. */
 function sharingWith(before: KubeObject | undefined, object: KubeObject): KubeObject {
   if (!before) return object
   const shared: Record<string, unknown> = { ...object }
@@ -32,15 +32,15 @@ function sharingWith(before: KubeObject | undefined, object: KubeObject): KubeOb
   return shared as unknown as KubeObject
 }
 
-/** What people write, as it is stored in place of what was there before. */
+/** Compacts a client's object for storage. */
 export const inFewWords = (object: KubeObject, before: KubeObject | undefined): KubeObject =>
   isPod(object) ? sharingWith(before, withoutOwnNames(object as Pod) as KubeObject) : object
 
-/** A stored object as it is served to whoever sent a request. */
+/** A stored object as the requester sees it. */
 export const asAnswered = <T extends KubeObject>({ request, resource, served }: Exchange, object: T): T =>
   (request.trusted ? asServed : asSeen)(resource, served, object)
 
-/** Only people were shown what the store leaves out. */
+/** Only objects from external clients need compacting. */
 export function asStored({ resource, request, store, key }: Exchange, object: KubeObject): KubeObject {
   const stored = inStoredForm(resource, object)
   return request.trusted ? stored : inFewWords(stored, getObject(store, storedName(resource.name), key!))

@@ -1,7 +1,4 @@
-/**
- * Which indexes the store keeps. Every resource is found by its owners, and some by more: Pods by labels and by node, slices by
- * Service.
- */
+/** The store's secondary indexes by resource: owner, label, node, Service and others. */
 import { controllerOf, type KubeObject, type OwnerReference, type ResourceName } from '../api/object.ts'
 import type { PodSpec } from '../api/types.generated.ts'
 import type { IndexRule, IndexRules } from '../etcd/store.ts'
@@ -18,14 +15,14 @@ const owners: IndexRule = {
   values: ({ metadata }) => (metadata.ownerReferences ? uidsOf(metadata.ownerReferences) : NO_VALUES),
 }
 
-/** What somebody may adopt. */
+/** Objects without a controller, by namespace. They are candidates for adoption. */
 const orphans: IndexRule = {
   name: 'orphan',
   source: owners.source,
   values: (object) => (controllerOf(object) ? NO_VALUES : [object.metadata.namespace ?? '']),
 }
 
-/** Pods of a template share their labels, and so the texts by which they are found. */
+/** Memoized, because Pods from one template share their labels. */
 const labelTexts = rememberedWhile((all: Readonly<Record<string, string>>, namespace: string) =>
   Object.entries(all).map(([name, value]) => `${namespace}/${name}=${value}`),
 )
@@ -60,7 +57,10 @@ type Mounting = KubeObject & { readonly spec?: PodSpec }
 
 const EVERY_POD_HAS = 'kube-root-ca.crt'
 
-/** The ConfigMaps and Secrets that a Pod reads, and its claims: `configmaps/ns/name`. The one that every Pod has is left out. */
+/**
+ * The ConfigMaps, Secrets and PVCs that a Pod mounts, as `configmaps/ns/name`. kube-root-ca.crt is omitted because
+ * every Pod has it.
+ */
 function used({ metadata, spec }: Mounting): readonly string[] {
   const found = new Set<string>()
   const add = (resource: string, name: string | undefined) => {
@@ -78,7 +78,7 @@ function used({ metadata, spec }: Mounting): readonly string[] {
   return [...found]
 }
 
-/** Only volumes follow a change; what was read into the environment stays as it was when the container began. */
+/** Only volumes are indexed, because environment variables are not updated after a container starts. */
 const uses: IndexRule = {
   name: 'uses',
   source: (object) => (object as Mounting).spec?.volumes,
@@ -87,7 +87,7 @@ const uses: IndexRule = {
 
 type Attaching = KubeObject & { readonly spec?: { readonly source?: { readonly persistentVolumeName?: string } } }
 
-/** Where a volume is attached. */
+/** VolumeAttachments by PersistentVolume. */
 const attached: IndexRule = {
   name: 'uses',
   source: (object) => (object as Attaching).spec,
@@ -96,7 +96,7 @@ const attached: IndexRule = {
 
 type WithPorts = KubeObject & { readonly spec?: { readonly ports?: readonly { readonly nodePort?: number }[] } }
 
-/** Ports are unique on all machines; the health check's port is looked for by listing. */
+/** Node ports are unique across the cluster. healthCheckNodePort is not indexed. */
 const nodePort: IndexRule = {
   name: 'nodePort',
   source: (object) => (object as WithPorts).spec?.ports,

@@ -1,4 +1,4 @@
-/** What a kind's strategy may borrow from the server: a look at the store, the time and chance of this one request. */
+/** The context passed to a kind's strategy: store reads, the time, the random source and the requesting user. */
 import type { KindContext } from '../api/kind.ts'
 import type { KubeObject } from '../api/object.ts'
 import { getObject, listObjects, objectsByIndex } from '../etcd/store.ts'

@@ -1,9 +1,8 @@
 /**
- * How those show who they are whom no service account stands for: machines that are to join, by their bootstrap token; kubelets,
- * administrators and the control plane's programs, by a certificate.
+ * Bootstrap token authentication for joining nodes, and X.509 client certificate authentication.
  *
  * Upstream: plugin/pkg/auth/authenticator/token/bootstrap, staging/src/k8s.io/apiserver/pkg/authentication/request/x509
- * Left out: nothing is encrypted, so whoever names the cluster's authority as its issuer is believed.
+ * Left out: signature verification. Any certificate that names the cluster CA as its issuer is accepted.
  */
 import { getObject, type Store } from '../etcd/store.ts'
 import { isToken, said, usableToken } from '../kinds/core/secret/bootstrap-token.ts'

@@ -1,12 +1,11 @@
 /**
- * Whoever is refused learns which roles he is bound to that are not there.
+ * The RBAC denial reason that lists bound roles that do not exist.
  *
  * Upstream: plugin/pkg/auth/authorizer/rbac/rbac.go
  */
 import type { Store } from '../etcd/store.ts'
 import { type Attributes, grantsFor, roleOf } from './rbac.ts'
 
-/** Roles to which this user is bound, and which are not there: perhaps they would have granted it. */
 export function missingRoles(store: Store, { user, namespace }: Attributes): string {
   const missing = grantsFor(store, user, namespace)
     .filter(({ binding }) => !roleOf(store, binding))

@@ -1,9 +1,8 @@
 /**
- * What a kubelet may do beyond what everybody may: what its own machine needs, and no more, so that one stolen machine does not give away
- * the secrets of all. Its rights follow from the Pods that are bound to it, and are no objects.
+ * The Node authorizer. A kubelet may access only its own Node and the objects referenced by Pods bound to it.
  *
  * Upstream: plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go
- * Left out: ResourceClaims and ResourceSlices, which a kubelet may read as its role says.
+ * Left out: per-node checks for ResourceClaims and ResourceSlices, which fall back to the system:node role.
  */
 import type { KubeObject } from '../api/object.ts'
 import type { PersistentVolume, Pod } from '../api/types.generated.ts'
@@ -14,11 +13,11 @@ import type { User } from './request.ts'
 
 const PREFIX = 'system:node:'
 
-/** The name of the machine whose kubelet it is. */
+/** The node name, if the user is a kubelet. */
 export const nodeOf = ({ name, groups }: User): string | undefined =>
   name.startsWith(PREFIX) && groups.includes('system:nodes') ? name.slice(PREFIX.length) : undefined
 
-/** The fields of a Pod that name an object of a kind, and under which name. */
+/** Per resource, the Pod spec fields that reference it and the key that holds the name. */
 const NAMED_BY: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   secrets: { secretKeyRef: 'name', secretRef: 'name', secret: 'secretName', imagePullSecrets: 'name' },
   configmaps: { configMapKeyRef: 'name', configMapRef: 'name', configMap: 'name' },
@@ -27,7 +26,7 @@ const NAMED_BY: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 type Named = Readonly<Record<string, unknown>>
 
-/** Whether a field anywhere below names it; any of its kind when no name is given. */
+/** Whether a nested field references the named object, or any object if no name is given. */
 function names(value: unknown, fields: Readonly<Record<string, string>>, name?: string, field = ''): boolean {
   if (Array.isArray(value)) return value.some((item) => names(item, fields, name, field))
   if (typeof value !== 'object' || value === null) return false
@@ -40,7 +39,7 @@ function names(value: unknown, fields: Readonly<Record<string, string>>, name?: 
 /** Whether a Pod's spec names an object of the kind. */
 export const refersTo = (spec: Pod['spec'], resource: string): boolean => names(spec, NAMED_BY[resource]!)
 
-/** It only mirrors what a kubelet runs from a file. */
+/** Whether the Pod mirrors a static Pod. */
 export const isMirror = ({ metadata }: KubeObject): boolean => metadata.annotations?.[MIRROR] !== undefined
 
 const podsOf = (store: Store, node: string): readonly Pod[] =>
@@ -61,10 +60,10 @@ function isOnNode(store: Store, node: string, { resource, namespace, name }: Att
   return pods.some((pod) => usedBy(pod, 'persistentvolumeclaims', claim?.namespace ?? '', claim?.name ?? ''))
 }
 
-/** Why not; empty where there is nothing to say. */
+/** May be empty. */
 type Refusal = string
 
-/** Undefined: it may. */
+/** Undefined means allowed. */
 type Verdict = Refusal | undefined
 
 type Judge = (store: Store, node: string, asked: Attributes) => Verdict
@@ -101,7 +100,7 @@ const makingToken: Judge = (store, node, asked) => {
 
 const LEASE_VERBS = ['get', 'create', 'update', 'patch', 'delete']
 
-/** On creation the name is not known yet: admission looks at it. */
+/** The name is unknown on create, so the NodeRestriction plugin checks it. */
 const isForeign = (node: string, { verb, name }: Attributes): boolean => verb !== 'create' && name !== node
 
 const lease: Judge = (_store, node, asked) => {
@@ -156,5 +155,5 @@ const JUDGES: Readonly<Record<string, Judge>> = {
   '/pods': ownPods,
 }
 
-/** What is said of a kubelet's request; undefined where its role decides. */
+/** The rule for a resource, or undefined if the system:node role decides. */
 export const judgeOf = ({ group, resource }: Attributes): Judge | undefined => JUDGES[`${group}/${resource}`]

@@ -1,5 +1,5 @@
 /**
- * Who names a uid means one object and not another of its name. The refusal is the store's own, with the key under which it looked.
+ * The storage error for a failed UID precondition. Its message includes the etcd key.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/errors.go, pkg/kubeapiserver/default_storage_factory_builder.go
  */
@@ -9,7 +9,7 @@ import type { Exchange } from './exchange.ts'
 import { conflict } from './refusals.ts'
 import type { Resource } from './resources.ts'
 
-/** Kinds that are kept under what they were called first. */
+/** Resources with historical etcd prefixes. */
 const KEPT_UNDER: Readonly<Record<ResourceName, string>> = {
   nodes: 'minions',
   replicationcontrollers: 'controllers',
@@ -18,7 +18,7 @@ const KEPT_UNDER: Readonly<Record<ResourceName, string>> = {
   'ingresses.networking.k8s.io': 'ingress',
 }
 
-/** Servers of their own keep their kinds by group. */
+/** The apiextensions and aggregator servers include the group in their keys. */
 const isApart = ({ group, stored }: Resource): boolean =>
   stored.custom !== undefined || group === 'apiextensions.k8s.io' || group === 'apiregistration.k8s.io'
 

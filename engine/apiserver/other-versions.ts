@@ -1,7 +1,7 @@
 /**
- * Who wrote through one version of a resource loses what somebody else changes through another: both are looked at in the version of the
- * one who loses. Who wrote through a version that this resource is not served in is forgotten. Where an object has fields that one of
- * these versions does not know, upstream gives up, and nobody owns anything.
+ * Field ownership across API versions. A write is compared in each other manager's version to find the fields that
+ * manager loses. Entries for unserved versions are dropped. If the object has fields unknown to one of the versions,
+ * all ownership is dropped, as upstream does.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/versionconverter.go
  */
@@ -39,7 +39,7 @@ function isBeyond({ resource, old, object }: Exchange, entry: ManagedFieldsEntry
   return [old!, object!].some((one) => hasStrangeFields(kind, one))
 }
 
-/** The entries of an object, after the ones who speak other versions have lost what this write takes from them. */
+/** Removes the fields that this write changed from managers that use other versions. */
 export function settledElsewhere(exchange: Exchange, entries: Entries): Entries | undefined {
   const own = apiVersionOf(exchange.served)
   if (entries.every(({ apiVersion }) => apiVersion === own)) return entries
@@ -47,6 +47,6 @@ export function settledElsewhere(exchange: Exchange, entries: Entries): Entries 
   return entries.flatMap((entry) => (entry.apiVersion === own ? [entry] : (afterWrite(exchange, entry) ?? [])))
 }
 
-/** Without those whose version nobody knows. */
+/** Drops entries whose version is not served. */
 export const ofKnownVersions = ({ resource }: Exchange, entries: Entries): Entries =>
   entries.every((entry) => versionOf(resource, entry)) ? entries : entries.filter((entry) => versionOf(resource, entry))

@@ -1,5 +1,5 @@
 /**
- * What each verb does, as a list of stages read from top to bottom. A stage that answers with a Status ends the request there.
+ * The handler pipeline of each verb, as a list of stages. A stage that returns a Status ends the request.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/installer.go
  */
@@ -37,7 +37,7 @@ export type Plan = readonly Stage[]
 
 const pass: Stage = (exchange) => exchange
 
-/** The cluster's own parts are trusted; for what people send there is a stage that looks at it. */
+/** Runs a stage for external clients only. Trusted requests run `otherwise`. */
 const forPeople =
   (look: Stage, otherwise: Stage = pass): Stage =>
   (exchange, server, at) =>
@@ -50,10 +50,10 @@ const warnOfOrphans = forPeople(addOrphanWarning)
 const validateCreate = forPeople(validateNew)
 const validateUpdate = forPeople(validateChanged)
 
-/** From an object that lacks nothing but its identity to a stored one. */
+/** Assigns the name and uid, validates and stores. */
 const CREATING: Plan = [identify, validateCreate, admitValidating, insert, answerCreated]
 
-/** From what was sent to an object that lacks nothing but its identity. */
+/** Decodes, defaults and mutates the request body. */
 const DRAFTING: Plan = [decode, placeInNamespace, forgetSystemFields, fill, own, admit, forgetDisabled, prepareCreate]
 
 const draft = oncePerBody((exchange, server, at) => run(DRAFTING, exchange, server, at))
@@ -72,14 +72,13 @@ export const UPDATING: Plan = [
   answerObject,
 ]
 
-/** Runs one list or the other, by whether there is something to update. */
+/** Updates the object, or creates it if it does not exist. */
 const creatingOrUpdating: Stage = (exchange, server, at) =>
   run(exchange.old ? UPDATING : CREATING_OTHERWISE, exchange, server, at)
 
 const patchOrApply: Stage = (exchange, server, at) =>
   (exchange.request.patchType === 'apply' ? apply : patch)(exchange, server, at)
 
-/** A patch that is to be merged. */
 const MERGING: Plan = [patchOrApply, decode, placeInNamespace, checkName, fill, creatingOrUpdating]
 
 export const PLANS: Readonly<Record<Verb, Plan>> = {
@@ -105,7 +104,7 @@ export const PLANS: Readonly<Record<Verb, Plan>> = {
   deletecollection: [authorize, understand, warnOfOrphans, checkListOptions, list, deleteCollection],
 }
 
-/** What a refused request has been warned of is said all the same. */
+/** Runs a pipeline. A rejected request keeps the warnings collected so far. */
 export function run(stages: Plan, exchange: Exchange, server: ApiServer, at: AtServer): Exchange {
   let current = exchange
   for (const stage of stages) {

@@ -1,6 +1,5 @@
 /**
- * Role-based access control: who may do what follows from roles (lists of rules) and bindings (who has which role,
- * where). It only ever grants; what nothing grants is refused.
+ * The RBAC authorizer: evaluates Roles, ClusterRoles and their bindings. Rules only grant; there are no deny rules.
  *
  * Upstream: plugin/pkg/auth/authorizer/rbac, pkg/apis/rbac/v1/evaluation_helpers.go
  */
@@ -17,9 +16,9 @@ export interface Attributes {
   readonly subresource: string
   readonly namespace: string
   readonly name: string
-  /** Set for URLs that are no resources: `/healthz`. */
+  /** Set for non-resource URLs such as `/healthz`. */
   readonly path?: string
-  /** Of a list or a watch: who asks for a part may see it where the whole is refused. */
+  /** For list and watch. The Node authorizer may allow a request based on it. */
   readonly fieldSelector?: string
 }
 
@@ -53,13 +52,16 @@ export const ROLE_BINDINGS: ResourceName = `rolebindings.${GROUP}`
 export const CLUSTER_ROLES: ResourceName = `clusterroles.${GROUP}`
 export const CLUSTER_ROLE_BINDINGS: ResourceName = `clusterrolebindings.${GROUP}`
 
-/** Members of this group are not asked. */
+/** Members of this group bypass authorization. */
 export const MASTERS = 'system:masters'
 
 const has = (list: readonly string[] | undefined, value: string): boolean =>
   list !== undefined && (list.includes('*') || list.includes(value))
 
-/** `pods/log` is a resource of its own; `*` covers all of them, an asterisk with `/log` the log of everything. */
+/**
+ * A subresource is matched separately, as in `pods/log`. A wildcard before `/log` matches that subresource of every
+ * resource.
+ */
 function coversResource({ resources = [] }: PolicyRule, { resource, subresource }: Attributes): boolean {
   const full = subresource ? `${resource}/${subresource}` : resource
   return has(resources, full) || (subresource !== '' && resources.includes(`*/${subresource}`))
@@ -97,13 +99,12 @@ export const roleOf = (store: Store, { roleRef, metadata }: BindingObject): Role
     ? (getObject(store, ROLES, `${metadata.namespace}/${roleRef.name}`) as RoleObject | undefined)
     : (getObject(store, CLUSTER_ROLES, roleRef.name) as RoleObject | undefined)
 
-/** A rule and what granted it. */
 export interface Grant {
   readonly rules: readonly PolicyRule[]
   readonly binding: BindingObject
 }
 
-/** What is granted to a user in a namespace: by bindings of the whole cluster, and by those of the namespace. */
+/** A user's rules in a namespace, from ClusterRoleBindings and the namespace's RoleBindings. */
 export function grantsFor(store: Store, user: User, namespace: string): readonly Grant[] {
   const everywhere = listObjects(store, CLUSTER_ROLE_BINDINGS)
   const here = namespace ? listObjects(store, ROLE_BINDINGS, namespace) : []
@@ -117,8 +118,8 @@ export const grantFor = (store: Store, asked: Attributes): Grant | undefined =>
   grantsFor(store, asked.user, asked.namespace).find(({ rules }) => rules.some((rule) => covers(rule, asked)))
 
 /**
- * Decisions already taken, for as long as roles and bindings are the very same: a component asks the same few questions
- * a hundred thousand times. An invisible cache; the decision is always the one that the rules give.
+ * A decision cache, valid while the RBAC collections are reference-equal. Components repeat the same few checks very
+ * often.
  */
 interface Decided {
   readonly policy: readonly Collection[]
@@ -140,13 +141,13 @@ function decisionsUnder(store: Store): Map<string, boolean> {
 
 const identityOf = remembered((user: User): string => `${user.name}|${user.groups.join()}`)
 
-/** Whatever the name. */
+/** The cache key omits the object name. */
 const question = ({ user, verb, group, resource, subresource, namespace, path = '' }: Attributes): string =>
   `${identityOf(user)}|${verb}|${group}|${resource}|${subresource}|${namespace}|${path}`
 
 const hasGrant = (store: Store, asked: Attributes): boolean => grantFor(store, asked) !== undefined
 
-/** What is granted whatever the name is asked first: rules for components name no names. */
+/** Checks the cached name-independent decision first, since component rules rarely use resourceNames. */
 export function isGranted(store: Store, asked: Attributes): boolean {
   const decisions = decisionsUnder(store)
   const anyName = question(asked)

@@ -1,6 +1,5 @@
 /**
- * The ways in which the server refuses, each a Status in upstream's words. Stages build their refusals with these, so
- * that the same fault reads the same wherever it is found.
+ * Constructors for Status errors (NotFound, Conflict, Forbidden, Invalid and others), with upstream's messages.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
  */
@@ -8,7 +7,6 @@ import type { KubeObject } from '../api/object.ts'
 import type { Problem } from '../api/problem.ts'
 import { failure, type Status, type StatusDetails } from '../api/status.ts'
 
-/** What a refusal is about: `pods`, or `deployments` of `apps`. */
 export interface About {
   readonly group: string
   readonly plural: string
@@ -57,13 +55,13 @@ export const forbidden = (about: About, name: string, why: string): Status => {
   return failure(403, 'Forbidden', `${subject} is forbidden: ${why}`, aboutOne(about, name))
 }
 
-/** What a new object is called that has no name yet: by what its name will begin with. */
+/** The name of a new object in errors. It falls back to generateName. */
 export const calledBefore = ({ metadata: { name, generateName } }: KubeObject): string =>
   name || generateName || 'Unknown'
 
 export const badRequest = (message: string): Status => failure(400, 'BadRequest', message)
 
-/** A Go error that nobody foresaw: the text, the code, and no reason. */
+/** A plain Go error: code 500 without a reason. */
 export const unforeseen = (message: string): Status => failure(500, '', message)
 
 export const internalError = (why: string): Status =>
@@ -83,7 +81,7 @@ export function invalid({ group, kind }: AboutKind, name: string, problems: read
 
 export const gone = (message: string): Status => failure(410, 'Expired', message)
 
-/** The URL leads nowhere, or the patch does not apply: the server says only which kind of fault it was. */
+/** Generic errors that carry no details. */
 export const noSuchResource = (): Status =>
   failure(404, 'NotFound', 'the server could not find the requested resource', {})
 

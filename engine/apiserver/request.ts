@@ -1,6 +1,6 @@
 /**
- * One question to the API server and its answer. Every client of the cluster, inside it or outside, speaks this
- * and nothing else; the HTTP door only translates.
+ * The API server's request and response types. Built-in components use them directly; the HTTP layer translates to and
+ * from them.
  */
 import type { Draft, KubeObject, ResourceName } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
@@ -10,7 +10,7 @@ export type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'd
 
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply'
 
-/** Who asks. Upstream: staging/src/k8s.io/apiserver/pkg/authentication/user */
+/** An authenticated user. Upstream: staging/src/k8s.io/apiserver/pkg/authentication/user */
 export interface User {
   readonly name: string
   readonly uid?: string
@@ -22,7 +22,7 @@ export const ANONYMOUS: User = { name: 'system:anonymous', groups: ['system:unau
 
 const AUTHENTICATED = 'system:authenticated'
 
-/** Everybody who is known is in this group. */
+/** Adds system:authenticated to every user except the anonymous one. */
 export const withGroup = (user: User): User =>
   user.groups.includes(AUTHENTICATED) || user.name === ANONYMOUS.name
     ? user
@@ -48,7 +48,10 @@ export interface Options {
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string }
 }
 
-/** What a patch makes of a status that its author has in its hands. Where another one is stored by now, the patch counts. */
+/**
+ * The precomputed result of a status patch. It is used if the stored status still equals `of`; otherwise the patch is
+ * applied.
+ */
 export interface Foreseen {
   readonly uid: string
   readonly of: object
@@ -64,24 +67,24 @@ export interface Request {
   readonly body?: Draft | readonly Draft[]
   readonly patchType?: PatchType
   readonly foreseen?: Foreseen
-  /** The body is an object to the last field that is always there. Only what is trusted says so. */
+  /** The body already has all always-present fields. Only trusted requests set this. */
   readonly isComplete?: true
   readonly options?: Options
-  /** The body as it came, in place of `body`: some of what is wrong with JSON shows only in its text. */
+  /** The raw JSON, instead of `body`. Some errors, such as duplicate keys, are visible only in the text. */
   readonly text?: string
-  /** What the door found wrong with the form of a body that is not JSON. */
+  /** Strict decoding errors found by the HTTP layer. */
   readonly mistakes?: readonly string[]
-  /** Why the door could not make sense of options or body. Said to those who are allowed to ask. */
+  /** An error from parsing the options or body. It is reported after authorization. */
   readonly unreadable?: Status
   readonly user: User
   readonly userAgent?: string
-  /** Asked over HTTP by someone who did not offer to go on as a stream. */
+  /** An HTTP request to a streaming subresource without an Upgrade header. */
   readonly withoutUpgrade?: true
   /** The API version that was named in the URL; the preferred one when absent. */
   readonly version?: string
   /**
-   * Set by code of the cluster itself, whose objects are complete and of the right shape by construction: decoding
-   * and validation find nothing to say and are skipped. People, checks and the HTTP door never set it.
+   * Set by built-in components, whose objects are valid by construction, to skip decoding and validation. Never set for
+   * users, checks or HTTP requests.
    */
   readonly trusted?: true
 }
@@ -100,10 +103,10 @@ export interface ObjectList {
 export interface Response {
   readonly code: number
   readonly body: KubeObject | ObjectList | Status
-  /** Of a server behind this one, whose answer is passed on. */
+  /** Headers of a proxied response. */
   readonly headers?: Readonly<Record<string, string>>
   /** Texts for the `Warning` header. */
   readonly warnings?: readonly string[]
-  /** A watch has begun: what to tell of. */
+  /** The state of a newly started watch. */
   readonly watch?: Watch
 }

@@ -1,6 +1,6 @@
 /**
- * What is served: each resource with its versions, the one in which it is stored, and the strategy of its kind. Made from the
- * schema when somebody first asks for it; those of custom resources are made from the definitions that a server has stored.
+ * The registry of served resources, with their versions and strategies. Built-in resources come from the schema and
+ * custom resources from stored CRDs.
  *
  * Upstream: pkg/controlplane/instance.go
  */
@@ -31,7 +31,7 @@ export interface Resource {
   /** Preferred first. */
   readonly versions: readonly ServedKind[]
   readonly stored: ServedKind
-  /** As what it is refused: both groups of Events speak of those of the core. */
+  /** The GroupKind used in errors. events.k8s.io Events report the core group. */
   readonly refusedAs: { readonly group: string; readonly kind: string }
   readonly strategy: AnyStrategy
   readonly hasStatus: boolean
@@ -41,10 +41,10 @@ export interface Resource {
 export const apiVersionOf = ({ group, version }: { readonly group: string; readonly version: string }): string =>
   group ? `${group}/${version}` : version
 
-/** Kinds that are stored in another version than the one that is preferred, or as another resource. */
+/** Resources that share another resource's storage. */
 const STORED_AS: Readonly<Record<ResourceName, ResourceName>> = { 'events.events.k8s.io': 'events' }
 
-/** Under which name the store keeps it. */
+/** The resource's name in the store. */
 export const storedName = (name: ResourceName): ResourceName => STORED_AS[name] ?? name
 
 function resourceOf(versions: readonly ServedKind[]): Resource {
@@ -95,15 +95,13 @@ export function resourceNamed(name: ResourceName): Resource | undefined {
 export const servedIn = (resource: Resource, version: string | undefined): ServedKind | undefined =>
   version === undefined ? resource.versions[0] : resource.versions.find((served) => served.version === version)
 
-// ---- custom resources ----
-
 export const DEFINITIONS: ResourceName = 'customresourcedefinitions.apiextensions.k8s.io'
 
-/** What a definition makes of its resource, seen in one of its versions; the preferred one when none is named. */
+/** The resource that a CRD defines, in the given or preferred version. */
 export const definedResource = (definition: KubeObject, version?: string): Resource | undefined =>
   customResourceOf(definition as CustomResourceDefinition, version)
 
-/** Any resource that a server with this store serves. */
+/** Looks up a built-in or custom resource. */
 export function resourceIn(store: Store, name: ResourceName, version?: string): Resource | undefined {
   const builtIn = resourceNamed(name)
   if (builtIn) return builtIn
@@ -111,17 +109,15 @@ export function resourceIn(store: Store, name: ResourceName, version?: string): 
   return definition && definedResource(definition, version)
 }
 
-/** Every kind in every version that a server with this store serves, as discovery tells of them. */
+/** All served kinds and versions, as listed by discovery. */
 export function kindsIn(store: Store): readonly ServedKind[] {
   const definitions = listObjects(store, DEFINITIONS) as readonly CustomResourceDefinition[]
   return definitions.length === 0 ? allServed() : [...allServed(), ...discovered(definitions)]
 }
 
-// ---- shapes ----
-
 export const wholeShapeOf = (served: ServedKind): Shape =>
   served.custom ? customShapeOf(served.custom) : structShape(served.type)
 
-/** Without the parts that nobody owns. */
+/** The shape without fields that are excluded from field management. */
 export const shapeOf = (served: ServedKind): Shape =>
   served.custom ? ownedShapeOf(served.custom) : ownedShape(served.type)

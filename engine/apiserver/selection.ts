@@ -1,6 +1,5 @@
 /**
- * Which objects of a resource a request means: those whose labels and fields it selects. Every list, watch and delete of a collection
- * goes through here.
+ * Label and field selectors for list, watch and deletecollection.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/selection_predicate.go
  */
@@ -28,7 +27,7 @@ const OBJECT_FIELDS: Readonly<Record<string, (object: KubeObject) => string>> = 
 const readerOf = (resource: Resource, field: string): ((object: never) => string) | undefined =>
   OBJECT_FIELDS[field] ?? resource.strategy.fields?.[field]
 
-/** Kinds refuse a field that they cannot select by in different words. */
+/** The error for an unsupported field differs between kinds. */
 const REFUSALS: Readonly<Record<ResourceName, (field: string) => string>> = {
   'jobs.batch': (field) => `field label "${field}" not supported for Job`,
   'resourceslices.resource.k8s.io': (field) =>
@@ -57,7 +56,7 @@ function parseFields(text: string, resource: Resource): FieldSelector | Status {
   return stranger ? refusalFor(resource, stranger.field) : parsed
 }
 
-/** What of the selectors cannot even be read: that is told before what else is wrong with a request. */
+/** Selector syntax errors, which are reported before other option errors. */
 export function unreadableSelector({ labelSelector = '', fieldSelector = '' }: Options): Status | undefined {
   const labels = parseLabels(labelSelector)
   if (isStatus(labels)) return labels
@@ -65,7 +64,6 @@ export function unreadableSelector({ labelSelector = '', fieldSelector = '' }: O
   return 'mistake' in fields ? badRequest(fields.mistake) : undefined
 }
 
-/** What the selectors of a request say, or what is wrong with them. */
 export function selectionOf(options: Options | undefined, resource: Resource): Selection | Status {
   if (!options?.labelSelector && !options?.fieldSelector) return NOTHING_SAID
   const labels = parseLabels(options.labelSelector ?? '')

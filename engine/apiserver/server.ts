@@ -1,6 +1,6 @@
 /**
- * An API server is a store with a door. This is its whole state, plain data: what is stored, and how many names it has made of each
- * prefix, so that each object gets a name and a uid of its own that depend on no other object.
+ * The API server's state, as plain data: the store and a counter per generateName prefix. The counters make names and
+ * uids independent of unrelated objects.
  */
 import { type Draft, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'
 import type { APIService } from '../api/types.generated.ts'
@@ -13,26 +13,26 @@ import type { User } from './request.ts'
 import { storedName } from './resources.ts'
 import type { Told } from './told.ts'
 
-/** The control plane's first seconds: what it made then is worked out when somebody looks at it. See bootstrap/ */
+/** Tracks the bootstrap objects, which are created on first access. See bootstrap/. */
 export interface Bootstrap {
   readonly at: Millis
-  /** Kinds whose first objects are in the store. */
+  /** Resources whose bootstrap objects exist. */
   readonly written: readonly ResourceName[]
 }
 
 export interface ApiServer {
   readonly store: Store
-  /** How many names were made of each prefix (`pods default/web-`): the names of some depend on no other objects. */
+  /** The number of generated names per prefix, such as `pods default/web-`. */
   readonly named: Sorted<number>
   /** Undefined for a server that began without a control plane. */
   readonly bootstrap: Bootstrap | undefined
-  /** Somebody has written a policy or a webhook of admission, so that it must be looked whether there are any. */
+  /** Set once an admission policy or webhook has been written, which enables dynamic admission. */
   readonly isGuarded?: true
-  /** In files, when it was started. */
+  /** The audit and encryption configuration, read from files at startup. */
   readonly told?: Told
 }
 
-/** A request for an API that an APIService says somebody else serves. */
+/** A request to an aggregated API server. */
 export interface BehindQuestion {
   readonly api: APIService
   readonly user: User
@@ -40,10 +40,10 @@ export interface BehindQuestion {
   readonly call?: AtServer['call']
 }
 
-/** A request for a page on which a program of the cluster tells of itself. */
+/** A request for a component's own endpoint, such as /metrics. */
 export interface PageQuestion {
   readonly program: 'kube-apiserver' | 'kubelet'
-  /** Where it runs; nowhere in particular for the API server. */
+  /** The machine that runs the component. Absent for the API server. */
   readonly machine?: string
   readonly path: string
 }
@@ -54,17 +54,17 @@ export interface BehindAnswer {
   readonly contentType?: string
 }
 
-/** What the server borrows from outside, beside time and chance. */
+/** The API server's external dependencies, in addition to time and randomness. */
 export interface AtServer extends At {
-  /** Who is behind a token that was not given out by this server; undefined if nobody is. */
+  /** Resolves a static bearer token to a user. */
   readonly tokens?: (token: string) => User | undefined
-  /** A call to somewhere else: a kubelet for logs and exec, a webhook. Undefined: nobody answers. */
+  /** Calls a kubelet or a webhook. Returns undefined if it is unreachable. */
   readonly call?: (service: string, request: unknown) => unknown
-  /** Who answers for an API or a page in the place of this server; undefined: nobody does. */
+  /** Serves aggregated APIs and component endpoints. */
   readonly behind?: (question: BehindQuestion | PageQuestion) => BehindAnswer
-  /** Whether a program of the control plane runs. */
+  /** Whether a control plane component is running. */
   readonly runs?: (program: string) => boolean
-  /** The object as it reads at this moment, where some of it is computed when somebody looks. Code of the cluster is not asked. */
+  /** Adds fields that are computed on read. Not applied to trusted requests. */
   readonly present?: (resource: ResourceName, object: KubeObject) => KubeObject
 }
 
@@ -76,7 +76,7 @@ export const newApiServer = (store: Store = emptyStore(), bootstrap?: Bootstrap)
 
 let last = { resource: '', namespace: '', prefix: '', text: ' /', named: emptySorted<number>(), count: 0 }
 
-/** The text and the number are kept until others are asked for: the Pods of a ReplicaSet come one after another. */
+/** Caches the last lookup, because a ReplicaSet creates its Pods consecutively. */
 function namesOf({ named }: ApiServer, resource: string, namespace = '', prefix: string): typeof last {
   const isSame = last.prefix === prefix && last.resource === resource && last.namespace === namespace
   if (isSame && last.named === named) return last
@@ -85,10 +85,8 @@ function namesOf({ named }: ApiServer, resource: string, namespace = '', prefix:
   return last
 }
 
-/** How many names were made of a prefix before. */
 export const namesMade = (...of: Parameters<typeof namesOf>): number => namesOf(...of).count
 
-/** The server after one more object got a name of a prefix. */
 export function countingName(...of: Parameters<typeof namesOf>): ApiServer {
   const [server] = of
   const before = namesOf(...of)
@@ -107,7 +105,7 @@ interface Named {
   readonly generateName?: string
 }
 
-/** What tells an object from all others of its resource, also from earlier ones of its name: what its uid is drawn for. */
+/** The random draw key for an object's uid. It differs for each object, including earlier ones with the same name. */
 export function identityOf(
   server: ApiServer,
   resource: string,

@@ -1,9 +1,8 @@
 /**
- * What a service account's token says: in plain words whose it is and until when, signed with a number that only the cluster can draw. The
- * server makes them for whoever asks, and kubelets put them into Pods.
+ * The JWT claims and signing of ServiceAccount tokens, for TokenRequests, projected volumes and legacy Secrets.
  *
  * Upstream: pkg/serviceaccount/{claims,jwt}.go
- * Left out: real signatures.
+ * Left out: real signatures. A keyed random draw is used instead.
  */
 
 import type { At } from '../std/at.ts'
@@ -30,7 +29,7 @@ export interface Claims {
   }
 }
 
-/** As tokens were before they ended: they lie in a Secret, and say so in longer words. */
+/** The claims of a legacy, non-expiring token stored in a Secret. */
 type Plain = Readonly<Record<string, string>>
 
 const PLAIN = 'kubernetes.io/serviceaccount/'
@@ -38,14 +37,14 @@ const PLAIN = 'kubernetes.io/serviceaccount/'
 const urlText = (text: string): string =>
   base64OfText(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
 
-/** As long as the digest that names a real key. */
+/** The key id, with the length of a real one. */
 export const KEY = 'the-key-of-this-cluster-which-nobody-has-me'
 
 const HEADER = urlText(JSON.stringify({ alg: 'RS256', kid: KEY }))
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 
-/** Two hundred and fifty-six bytes, as a key of that size makes them. */
+/** A 256-byte signature, the size of an RS256 one. */
 export function signature(draw: Draw, body: string): string {
   const own = draw('token signature', body)
   let text = ''
@@ -58,7 +57,7 @@ export function signed(claims: Claims | Plain, draw: Draw): string {
   return `${body}.${signature(draw, body)}`
 }
 
-/** The token of an account for a Secret of this name. */
+/** A legacy token for the named Secret. */
 export const secretToken = ({ namespace, name, uid }: Account, secret: string, draw: Draw): string =>
   signed(
     {
@@ -72,7 +71,7 @@ export const secretToken = ({ namespace, name, uid }: Account, secret: string, d
     draw,
   )
 
-/** The same in today's words. */
+/** Converts legacy claims to the current format. */
 const endless = (plain: Plain): Claims => ({
   iss: plain.iss!,
   aud: [AUDIENCE],
@@ -87,7 +86,7 @@ const endless = (plain: Plain): Claims => ({
   },
 })
 
-/** What a token says, if this server signed it. */
+/** Returns the claims if the signature is valid. */
 export function claimsOf(token: string, draw: Draw): Claims | undefined {
   const [header, payload = '', proof] = token.split('.')
   if (header !== HEADER || proof !== signature(draw, `${header}.${payload}`)) return undefined
@@ -97,10 +96,10 @@ export function claimsOf(token: string, draw: Draw): Claims | undefined {
 }
 
 interface Wish {
-  /** The server's own when empty. */
+  /** Defaults to the API server's audience. */
   readonly audiences: readonly string[]
   readonly expirationSeconds: number
-  /** The Pod or Secret with which it dies. */
+  /** The object whose deletion invalidates the token. */
   readonly bound?: Partial<Pick<Claims['kubernetes.io'], 'pod' | 'node' | 'secret'>>
 }
 

@@ -1,9 +1,8 @@
 /**
- * Every address of a Service is an object of its own while the Service has it, so that no two Services get the same one, and anybody can
- * see who has which.
+ * Keeps one IPAddress object for each cluster IP of a Service, so that no address is allocated twice.
  *
  * Upstream: pkg/registry/core/service/ipallocator/ipallocator.go, storage/alloc.go
- * Left out: the controller that repairs addresses which lost their Service.
+ * Left out: the repair controller for leaked addresses.
  */
 import type { KubeObject, ManagedFieldsEntry } from '../api/object.ts'
 import { getObject, put, remove, type Store } from '../etcd/store.ts'
@@ -66,7 +65,7 @@ function given(store: Store, address: string, service: KubeObject, at: At): Stor
 
 const returned = (store: Store, address: string): Store => remove(store, indexRules, ADDRESSES, address)
 
-/** The store in which a Service's new addresses are taken, and those that it gave up are free. */
+/** Allocates a Service's new addresses and releases those it no longer has. */
 export function addressesAfter(store: Store, old: KubeObject | undefined, service: KubeObject, at: At): Store {
   const before = addressesOf(old)
   const after = addressesOf(service)

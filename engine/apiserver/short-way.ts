@@ -1,9 +1,8 @@
 /**
- * The short way of what the cluster's own parts write all day. Who has an object in his hands says what comes in its place, and where it is
- * still the one that is stored, there is nothing to read, to fill in or to admit, and who owns what follows from who writes. All else
- * takes the long way, on which the same comes out.
+ * Fast path for frequent writes by built-in components. If the writer's copy is still current, decoding, defaulting and
+ * admission are skipped. Other requests take the full pipeline, which gives the same result.
  *
- * Upstream: nothing; there every request takes the long way
+ * Upstream: none
  */
 import { type Entries, type Manager, managedAfterUpdate } from '../api/apply/managed-fields.ts'
 import {
@@ -31,10 +30,9 @@ import { changesNothing } from './stages/persist.ts'
 import { hear, isSaid } from './subresources/saying.ts'
 import { withAllFields } from './versions.ts'
 
-/** What is stored, of which somebody owns something. */
+/** A stored object that has managedFields. */
 type Stored = WithStatus & { readonly metadata: { readonly managedFields: Entries }; readonly spec?: unknown }
 
-/** Who writes, when, and what objects of the kind look like. */
 interface Writing {
   readonly who: Manager
   readonly time: string
@@ -43,14 +41,14 @@ interface Writing {
   readonly strategy: AnyStrategy
 }
 
-/** Others have written there too. */
+/** The general case, where other managers also own fields. */
 function afterSeveral(old: Stored, now: Stored, { who, time, shape }: Writing): Entries {
   const versions = { old: withAllFields(old), now: withAllFields(now), shape }
   const entries = spelledOut(old.metadata.managedFields, versions.old, shape)
   return managedAfterUpdate(entries, versions, who, time, undefined)
 }
 
-/** Who owns what of an object that gets another status, and is otherwise as it was. */
+/** The managedFields after a status-only change. */
 function afterStatus(old: Stored, status: StatusFields, writing: Writing): Entries {
   const { who, time, shape } = writing
   const versions = { old: old.status!, now: status, shape: statusShape(shape) }
@@ -59,17 +57,17 @@ function afterStatus(old: Stored, status: StatusFields, writing: Writing): Entri
   )
 }
 
-/** A kubelet says beside its patch what that comes to, where the status is still the one that it knows. */
+/** Uses a kubelet's precomputed patch result if the stored status is unchanged. */
 function asForeseen(old: Stored, { uid, of, status }: Foreseen, writing: Writing): KubeObject | undefined {
   if (uid !== old.metadata.uid || !equalJson(of, old.status)) return undefined
   const { apiVersion, kind, spec } = old
   const managedFields = afterStatus(old, status as StatusFields, writing)
   const metadata = { ...old.metadata, managedFields, resourceVersion: writing.resourceVersion }
-  // Named one by one, the fields of an object lie in one piece.
+  // Listing the fields in one literal keeps them in-object in V8.
   return { apiVersion, kind, metadata, spec, status } as Stored
 }
 
-/** A controller puts a status into what it has seen. */
+/** A controller's status update of the current object. */
 function asTold(old: Stored, now: Stored, writing: Writing): KubeObject | undefined {
   if (now.metadata !== old.metadata || now.spec !== old.spec || !now.status || equalJson(now.status, old.status))
     return undefined
@@ -77,13 +75,13 @@ function asTold(old: Stored, now: Stored, writing: Writing): KubeObject | undefi
   return { ...now, metadata: { ...old.metadata, managedFields, resourceVersion: writing.resourceVersion } }
 }
 
-/** Whether an object can take the place of the one that is stored: it says nothing of its identity, or the truth. */
+/** Whether the uid and resourceVersion match or are unset, and the object is not terminating. */
 const isNext = ({ uid, resourceVersion }: Partial<ObjectMeta>, old: ObjectMeta): boolean =>
   (!uid || uid === old.uid) &&
   (!resourceVersion || resourceVersion === old.resourceVersion) &&
   old.deletionTimestamp === undefined
 
-/** A controller writes an object anew that is all its own. */
+/** A controller's update of an object whose only manager it is. */
 function asMade(old: Stored, now: Stored, writing: Writing): KubeObject | undefined {
   const { who, time, shape, resourceVersion, strategy } = writing
   const managedFields = afterMaker(old.metadata.managedFields, { old, now, shape }, who, time)
@@ -96,10 +94,10 @@ function asMade(old: Stored, now: Stored, writing: Writing): KubeObject | undefi
   return changesNothing(next, old) ? undefined : next
 }
 
-/** Their status is stored as it is written: the server adds nothing to it. */
+/** Resources whose status is stored without changes by the server. */
 const TOLD_OF: readonly ResourceName[] = ['pods', 'deployments.apps', 'replicasets.apps']
 
-/** What comes in the place of an object; undefined where there is more to be looked at. */
+/** The updated object, or undefined if the full pipeline is needed. */
 function nextOf(old: Stored, { foreseen, resource, subresource, body }: Request, writing: Writing) {
   if (foreseen) return asForeseen(old, foreseen, writing)
   const now = body as unknown as Stored
@@ -107,7 +105,6 @@ function nextOf(old: Stored, { foreseen, resource, subresource, body }: Request,
   return AS_WRITTEN.includes(resource) ? asMade(old, now, writing) : undefined
 }
 
-/** Puts what comes next in the place of what is stored. */
 function goOn(server: ApiServer, request: Request, resource: Resource, { now }: AtServer): Answered {
   const { store } = server
   const key = keyFor(request.namespace, request.name!)
@@ -125,7 +122,7 @@ function goOn(server: ApiServer, request: Request, resource: Resource, { now }: 
   return [withStore(server, after), { code: 200, body }]
 }
 
-/** Undefined: it has to go the long way. */
+/** Undefined if the full pipeline is needed. */
 type Answered = readonly [ApiServer, Response] | undefined
 
 export function shortWay(server: ApiServer, request: Request, resource: Resource, at: AtServer): Answered {

@@ -1,10 +1,10 @@
 /**
- * What an administrator can tell an API server in files: to write down who asks it for what, and to keep some things so that nobody can read them
- * in etcd. What had been stored before is sealed when it is written again, even where that changes nothing.
+ * Audit logging (--audit-policy-file) and the write side of encryption at rest (--encryption-provider-config). An
+ * object stored before encryption was configured is rewritten by its next update, even a no-op one.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/audit, pkg/storage/etcd3/store.go
- * Left out: the moment at which a request arrives, questions that are about no resource, why somebody was allowed, who speaks for another, where programs ask
- * from, what stands behind the `?` of an address where it does not lead into a container.
+ * Left out: audit stages other than ResponseComplete, non-resource requests, the authorization reason,
+ * impersonatedUser, real sourceIPs, query strings except for exec and attach.
  */
 import { type Draft, type KubeObject, keyFor } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
@@ -37,11 +37,11 @@ export interface Rule {
 }
 
 export interface Told {
-  /** Of the policy for audits: whoever asks something that no rule speaks of leaves no trace. */
+  /** The audit policy. Requests that match no rule are not logged. */
   readonly rules: readonly Rule[]
-  /** Lines that nobody has written to the log yet. */
+  /** Audit log lines that have not been flushed. */
   readonly said: readonly string[]
-  /** What is stored under an earlier revision is not yet stored as it should be. */
+  /** Objects up to this revision were stored before the current encryption configuration. */
   readonly sealedSince: number
 }
 
@@ -76,15 +76,14 @@ function matches(rule: Rule, request: Request): boolean {
   return allows(rule.namespaces, namespace) && (!rule.resources?.length || rule.resources.some(speaksOf(request)))
 }
 
-/** The first rule that speaks of a request decides. */
+/** The first matching rule applies. */
 const ruleFor = ({ rules }: Told, request: Request): Rule | undefined => rules.find((rule) => matches(rule, request))
 
-/** Streams into a container. */
 const STREAMS: readonly string[] = ['exec', 'attach']
 
 const isStream = ({ subresource = '' }: Request): boolean => STREAMS.includes(subresource)
 
-/** What is to run there stands in the address, word by word, as Go writes it. */
+/** Encodes the command and options as a query string, as Go does. */
 function queryOf({ body }: Request): string {
   const escape = (word: string): string =>
     encodeURIComponent(word)
@@ -100,13 +99,13 @@ function queryOf({ body }: Request): string {
   return `?${pairs.join('&')}`
 }
 
-/** kubectl asks for a stream with GET, and the answer is another protocol. */
+/** kubectl opens a stream with GET and receives 101 Switching Protocols. */
 const asHeard = (request: Request, response: Response): readonly [Request, Response] =>
   isStream(request)
     ? [{ ...request, verb: 'get' }, response.code === 200 ? { ...response, code: 101 } : response]
     : [request, response]
 
-/** It is written down when it has ended. */
+/** A running stream is audited only when it ends. */
 const goesOn = (request: Request, { code, body }: Response): boolean =>
   isStream(request) && code === 200 && !('code' in body)
 
@@ -141,7 +140,7 @@ function statusOf({ code, body }: Response): Draft {
   }
 }
 
-/** What came with a request, which is kept as text until somebody has to understand it. */
+/** The request body, parsed from raw text if necessary. */
 function sentBy(request: Request): unknown {
   const { body, text } = request
   if (isStream(request)) return undefined
@@ -150,7 +149,7 @@ function sentBy(request: Request): unknown {
   return parsed.ok ? parsed.value : undefined
 }
 
-/** As Go writes JSON for people who might put it into a page. */
+/** Go's HTML-safe JSON escaping. */
 const escaped = (text: string): string =>
   text.replaceAll('&', '\\u0026').replaceAll('<', '\\u003c').replaceAll('>', '\\u003e')
 
@@ -204,7 +203,7 @@ type Handled = readonly [ApiServer, Response]
 
 const WRITES: readonly string[] = ['update', 'patch']
 
-/** A write that changes nothing is one after all where it changes how something is stored. */
+/** A no-op update still rewrites an object whose encryption is stale. */
 function writtenAgain(before: ApiServer, [server, response]: Handled, { verb, resource }: Request): Handled {
   const { metadata } = response.body as KubeObject
   const isOld = Number(metadata?.resourceVersion) <= server.told!.sealedSince
@@ -220,7 +219,7 @@ function writtenAgain(before: ApiServer, [server, response]: Handled, { verb, re
   ]
 }
 
-/** What a server does beside answering, if it was told anything. */
+/** Applies encryption at rest and audit logging to a handled request, if they are configured. */
 export function mindful(before: ApiServer, handled: Handled, request: Request, at: AtServer): Handled {
   if (!before.told) return handled
   const [server, response] = writtenAgain(before, handled, request)

@@ -1,6 +1,6 @@
 /**
- * A resource is stored in one version and served in several. What is read from the store is turned into the version that was asked
- * for, and back before it is written; everything between sees that version only.
+ * Converts between a resource's storage version and the requested version. Pipeline stages see only the requested
+ * version.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/versioning
  */
@@ -12,7 +12,7 @@ import { withLists } from '../kinds/core/pod/own-names.ts'
 import type { Exchange } from './exchange.ts'
 import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 
-/** A stored object as it is served; the very same one where it is stored like that. */
+/** Returns the same reference if no conversion is needed. */
 export function asServed<T extends KubeObject>({ strategy }: Resource, served: ServedKind, object: T): T {
   const { fromStored } = strategy
   return fromStored ? (fromStored(object as never, apiVersionOf(served)) as T) : object
@@ -20,12 +20,13 @@ export function asServed<T extends KubeObject>({ strategy }: Resource, served: S
 
 export const isPod = ({ kind, apiVersion }: KubeObject): boolean => kind === 'Pod' && apiVersion === 'v1'
 
-/** With fields that the store leaves out, for somebody owns them too. */
+/** Restores fields that the store omits, because they also have owners. */
 export const withAllFields = <T extends KubeObject>(object: T): T =>
   isPod(object) ? (withLists(object as KubeObject as Pod) as KubeObject as T) : object
 
 /**
- * With its owners spelled out: for people, and before the server itself writes something into a status, which then belongs to nobody.
+ * Expands compact managedFields. Needed for external clients, and before the server writes status fields that must have
+ * no owner.
  */
 export function withOwnersSpelledOut<T extends KubeObject>(served: ServedKind, object: T): T {
   const { managedFields } = object.metadata
@@ -36,6 +37,6 @@ export function withOwnersSpelledOut<T extends KubeObject>(served: ServedKind, o
 export const inStoredForm = ({ strategy }: Resource, object: KubeObject): KubeObject =>
   strategy.toStored ? strategy.toStored(object as never) : object
 
-/** What a dry run answers: the object as it would have come back from the store. */
+/** The dry run result: the object after a round trip through the storage version. */
 export const asIfStored = ({ resource, served }: Exchange, object: KubeObject): KubeObject =>
   asServed(resource, served, inStoredForm(resource, object))

@@ -1,8 +1,7 @@
 /**
- * A watch: where it stands in the history, and what it wants to hear of. It is plain data and is asked for its next
- * events; whoever holds it decides when to ask.
+ * Watches, as plain data: a position in the change log and a filter. The holder polls for events.
  *
- * An object that begins or ceases to match a watch's selector is ADDED or DELETED for that watch, whatever happened to it.
+ * An object that starts or stops matching the selector is reported as ADDED or DELETED.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go, endpoints/handlers/watch.go
  */
@@ -23,24 +22,24 @@ import { withMetadata } from './with-metadata.ts'
 
 export interface Watch {
   readonly resource: ResourceName
-  /** Of a custom resource, as it was when the watch began: the watch ends when it is another, or gone. */
+  /** The CRD when the watch started. The watch ends if its spec changes or it is deleted. */
   readonly definition?: KubeObject
   readonly version?: string
   readonly namespace?: string
   readonly name?: string
   readonly options: Options
-  /** Everything up to this revision has been told. */
+  /** The last revision sent. */
   readonly seen: number
-  /** What is there already is yet to be told. */
+  /** The initial ADDED events are still to be sent. */
   readonly tellsExisting: boolean
-  /** Ends what existed with a bookmark that says so. */
+  /** The initial events end with a bookmark. */
   readonly marksInitialEnd: boolean
-  /** Something was told already. */
+  /** At least one event has been sent. */
   readonly hasTold?: true
   readonly ended: boolean
-  /** When the server ends it; absent if it does not. */
+  /** The timeout, if any. */
   readonly until?: Millis
-  /** When the next bookmark is due; absent for those who did not ask. */
+  /** When the next bookmark is due, if bookmarks were requested. */
   readonly bookmarkAt?: Millis
 }
 
@@ -69,10 +68,9 @@ const VERSION = /^\d+$/
 const malformed = (version: string): Status =>
   unforeseen(`resourceVersion: Invalid value: "${version}": strconv.ParseUint: parsing "${version}": invalid syntax`)
 
-/** Without a version a watch begins with what is there. */
+/** Without a resourceVersion, a watch starts with the current state. */
 const beginsNow = ({ resourceVersion = '' }: Options): boolean => resourceVersion === '' || resourceVersion === '0'
 
-/** A watch from the request's version on, or what is wrong with the request. */
 export function openWatch(request: Request, resource: Resource, store: Store, now: Millis): Watch | Status {
   const options = request.options ?? {}
   const problems = matchProblems(options)
@@ -101,7 +99,7 @@ export function openWatch(request: Request, resource: Resource, store: Store, no
 const BOOKMARK_EVERY = seconds(60)
 const LAST_BOOKMARKS = seconds(2)
 
-/** A watch that is to end is told where it stands shortly before, unless it is over by then. */
+/** Schedules the timeout and the first bookmark, which is due at least two seconds before the timeout. */
 function untilWhen({ timeoutSeconds, allowWatchBookmarks }: Options, now: Millis): Pick<Watch, 'until' | 'bookmarkAt'> {
   const until = timeoutSeconds === undefined ? undefined : now + seconds(timeoutSeconds)
   const last = until === undefined ? Number.MAX_SAFE_INTEGER : until - LAST_BOOKMARKS
@@ -111,7 +109,7 @@ function untilWhen({ timeoutSeconds, allowWatchBookmarks }: Options, now: Millis
   }
 }
 
-/** Who asks for bookmarks and begins with what is there is told where that ends. */
+/** Whether to send the initial-events-end bookmark. */
 const marksEnd = (options: Options): boolean =>
   options.allowWatchBookmarks === true && (options.sendInitialEvents ?? options.resourceVersion === undefined)
 
@@ -216,7 +214,7 @@ const isOutdated = ({ definition }: Watch, store: Store): boolean => {
   return !equalJson(now?.spec, (definition as Defined).spec)
 }
 
-/** What there is to tell since the watch was last asked, and the watch after it. */
+/** Returns the updated watch and the events since the last call. */
 export function nextEvents(watch: Watch, store: Store, now: Millis): Told {
   if (watch.ended) return [watch, []]
   const eyes = eyesOf(watch)

@@ -1,9 +1,9 @@
-/** Objects with something else in their metadata; everything that stays is shared. */
+/** Immutable metadata updates with structural sharing. */
 import type { KubeObject, ObjectMeta } from '../api/object.ts'
 
 type MetadataChange = { readonly [K in keyof ObjectMeta]?: ObjectMeta[K] | undefined }
 
-/** The object with some of its metadata changed; a field set to undefined is gone. */
+/** A field set to undefined is removed. */
 export function withMetadata<T extends KubeObject>(object: T, change: MetadataChange): T {
   const metadata: Record<string, unknown> = { ...object.metadata }
   for (const key of Object.keys(change) as (keyof ObjectMeta)[]) {

@@ -1,26 +1,25 @@
 /**
- * What a change touched, as one number. A controller says what it goes by, so that it is not asked about a change in which it would find
- * nothing: most writes to a Pod move its status on, and concern nobody but those who show it.
+ * A bit mask of the fields that a change touched. Controllers declare predicates over it to skip irrelevant watch
+ * events, such as most Pod status updates.
  */
 import type { KubeObject } from '../api/object.ts'
 import { conditionOf, type Pod } from '../kinds/core/pod/pod-state.ts'
 import type { Change } from './controller.ts'
 
-/** It came, went, or is another by the same name. */
+/** The object was created, deleted or replaced by one with the same name. */
 export const EXISTENCE = 1
 export const LABELS = 2
 export const ANNOTATIONS = 4
 export const OWNERS = 8
-/** It was told to go, or something else holds it. */
+/** The deletionTimestamp or the finalizers changed. */
 export const ENDING = 16
 export const SPEC = 32
-/** Of a Pod: whether it is ready, and since when. */
+/** A Pod's readiness or its transition time changed. */
 export const READINESS = 64
-/** Whether its kubelet has spoken of that at all. */
+/** A Pod's Ready condition was added or removed. */
 export const TOLD = 128
 export const PHASE = 256
 export const ADDRESSES = 512
-/** Anything else. */
 const REST = 1024
 
 export const ANYTHING = 2 * REST - 1

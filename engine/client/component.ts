@@ -1,7 +1,7 @@
 /**
- * The shape of what has a life of its own beside the API: the scheduler, a machine, the cloud. A component is a pure function of
- * its slice of the world and one fact; what it wants comes back as orders, which become facts later.
- * It sees the cluster through its view and speaks to it by asking, like everyone.
+ * The interface of stateful components such as the scheduler, a machine or the cloud provider. A component is a pure
+ * function from its state and one fact to new state and effects. It reads the cluster through its informer cache and
+ * writes through API requests.
  */
 import type { KubeObject } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
@@ -13,7 +13,7 @@ export interface AtClient extends At {
   readonly view: View
 }
 
-/** What reaches every component from its client. `tag` is what it said when it asked. */
+/** Watch events and API responses. `tag` matches a response to its request. */
 export type ClientFact =
   | { readonly type: 'changes/delivered'; readonly changes: readonly Change[] }
   | { readonly type: 'response/arrived'; readonly tag: string; readonly object?: KubeObject; readonly status?: Status }

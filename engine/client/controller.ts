@@ -1,7 +1,6 @@
 /**
- * The shape of a controller: it looks at its view of the cluster and says what it would like to happen. It never waits
- * for an answer; it will look again. So it may be killed at any moment and loses nothing, which is the whole idea
- * of level-triggered control.
+ * The controller interface. `reconcile` reads the informer cache and returns commands without waiting for responses.
+ * Controllers are level-triggered, so they can be killed at any time without losing work.
  */
 import type { Draft, Key, KubeObject, ResourceName } from '../api/object.ts'
 import { servedKind } from '../api/schema-table.ts'
@@ -14,21 +13,23 @@ import type { Parts } from '../std/sorted-differences.ts'
 import type { Millis } from '../std/time.ts'
 
 /**
- * What a client knows: the cluster as of the last delivery to it, with its own writes already in. Looking up is
- * O(log n), listing is O(what is listed).
+ * A client's informer cache (lister): the cluster as of the last watch delivery, plus the client's own writes. Lookups
+ * are O(log n).
  */
 export interface View {
   readonly now: Millis
   readonly draw: Draw
-  /** The same without what the client wrote itself and has not been told of yet. For those who say what they see, not what they know. */
+  /** The cache without own writes that the watch has not yet confirmed. Used to report observed status. */
   readonly heard?: (this: View) => View
-  /** What is answered to a GET of this path by others behind the API server: only for those with `asksBeyond`. */
+  /**
+   * Performs a GET on an aggregated API, such as the metrics API. Set only for controllers that declare they need it.
+   */
   readonly answerTo?: AnswerTo | undefined
   readonly get: <T extends KubeObject>(this: View, resource: ResourceName, key: Key) => T | undefined
   readonly list: <T extends KubeObject>(this: View, resource: ResourceName, namespace?: string) => readonly T[]
-  /** All objects of a resource: the very same map as long as none changes. Only for remembering what was worked out. */
+  /** All objects of a resource, reference-equal until one changes. Use only as a memoization key. */
   readonly version?: (this: View, resource: ResourceName) => Sorted<KubeObject>
-  /** The parts of that map in which `by` finds what it finds, for the same purpose. */
+  /** The subtrees of that map that `by` would read, also for memoization. */
   readonly parts?: (this: View, resource: ResourceName, index: IndexName, value: string) => Parts<KubeObject>
   /** By an index that the store keeps: `owner` (uid of any owner), `node` (name), `label` (`ns/key=value`), `service` (`ns/name`, for slices), `selector` (`ns/key=value`, for Services: their selector's first label), `orphan` (namespace, for what no controller owns and one may adopt). */
   readonly by: <T extends KubeObject>(
@@ -43,7 +44,7 @@ export type AnswerTo = (path: string) => { readonly code: number; readonly body:
 
 export type IndexName = 'owner' | 'node' | 'label' | 'service' | 'uses' | 'selector' | 'orphan'
 
-/** A request, without who asks: that is the controller's identity. */
+/** An API request without a user. The controller's identity is added when it is sent. */
 export interface Ask {
   readonly verb: Exclude<Verb, 'list' | 'watch'>
   readonly resource: ResourceName
@@ -59,52 +60,54 @@ export interface Ask {
 
 export type Command =
   /**
-   * Asks are sent one after another. A refusal ends the plan and the key is looked at again after a back-off, unless its
-   * reason is in `tolerate`. `batch`: this ask may go out together with the neighbours of the same batch, and one
-   * refusal does not hold back the others of the batch (only what follows it).
+   * Requests are sent in order. An error ends the plan and requeues the key with backoff, unless its reason is in
+   * `tolerate`. Adjacent requests with the same `batch` may be sent together; an error stops only the commands after
+   * the batch.
    */
   | {
       readonly do: 'ask'
       readonly ask: Ask
-      /** The ServiceAccount that asks, where one controller stands for several programs. */
+      /** The ServiceAccount to use, when one controller models several upstream controllers. */
       readonly as?: string
       readonly tolerate?: readonly Reason[]
       readonly batch?: number
       readonly onRefusal?: EventNote
-      /** Recorded when it was granted. `%s` in the message stands for the name of the object, which the server may have chosen. */
+      /**
+       * Recorded on success. `%s` in the message is replaced by the object's name, which the server may have generated.
+       */
       readonly onSuccess?: EventNote
       /**
-       * What is done instead of the rest of the plan when this ask, or one of its batch, is refused. A text `%s` in it stands for
-       * the Status message of the first refusal. Ends with `retry` where the key shall be tried again.
+       * Replaces the rest of the plan if this request or its batch fails. `%s` is replaced by the first error message.
+       * End with `retry` to requeue the key.
        */
       readonly otherwise?: readonly Command[]
-      /** It goes to the provider of the machines, and not to the API server. */
+      /** The request goes to the cloud provider instead of the API server. */
       readonly beyond?: true
-      /** For a status: when it is refused, it is written once more over what is there by then, and the plan goes on. */
+      /** If this status update fails, it is retried once on the latest object and the plan continues. */
       readonly insists?: true
     }
   | ({ readonly do: 'record' } & EventNote)
   | { readonly do: 'lookAgain'; readonly after: Millis }
-  /** Gives the key back as a refusal does: it is looked at again after a back-off. */
+  /** Requeues the key with backoff. */
   | { readonly do: 'retry' }
-  /** The one thing a controller may keep per key between two looks, in plain data; undefined forgets it. */
+  /** Stores plain data for this key until the next sync; undefined clears it. */
   | { readonly do: 'remember'; readonly value: unknown }
 
-/** A Kubernetes Event to be recorded about an object. `%s` in a refusal's note stands for the Status message. */
+/** An Event to record. In an error Event, `%s` is replaced by the Status message. */
 export interface EventNote {
   readonly about: KubeObject
   readonly type: 'Normal' | 'Warning'
   readonly reason: string
-  /** Where there is a `filling`, `%s` stands for it, and `%k` for the key of what it is about: so many are said in the same words. */
+  /** With `filling` set, this is a shared template: `%s` is that argument and `%k` is the involved object's key. */
   readonly message: string
   readonly filling?: string
-  /** The part of the object: `spec.containers{main}`. */
+  /** The involved field, such as `spec.containers{main}`. */
   readonly fieldPath?: string
-  /** Who says it, for a program that speaks for several. */
+  /** Overrides the reporting component. */
   readonly source?: EventSource
-  /** The ServiceAccount that says it, likewise. */
+  /** Overrides the ServiceAccount that records the Event. */
   readonly as?: string
-  /** What was being done, in the newer form of Events: `Binding`. */
+  /** The events.k8s.io action, such as `Binding`. */
   readonly action?: string
 }
 
@@ -123,35 +126,35 @@ export const CUSTOM = 'custom'
 export interface Controller {
   /** Its identity: `deployment-controller` is `system:serviceaccount:kube-system:deployment-controller`. */
   readonly name: string
-  /** The ServiceAccount it speaks as, where that is shared with others; its name when absent. */
+  /** The ServiceAccount name, if it differs from `name`. */
   readonly identity?: string
-  /** It is a part of the API server itself, and speaks as that. */
+  /** The controller runs inside the API server and uses its identity. */
   readonly ofServer?: true
   /** `source.component` of its Events; the name when absent. */
   readonly eventSource?: string
   readonly workers: number
-  /** It asks the API server for what it looks at, instead of keeping a cache of it. */
+  /** Reads from the API server instead of an informer cache. */
   readonly readsLive?: true
-  /** A program of its own, which only clusters in a cloud have. */
+  /** A separate process that only cloud clusters run. */
   readonly inCloud?: true
-  /** It goes by what nobody stores: measurements, which others answer with. */
+  /** Reads aggregated APIs, such as the metrics API. */
   readonly asksBeyond?: true
-  /** A resource whose changes are gathered for a while, where the cluster's settings say so, before its keys are queued. */
+  /** A resource whose changes are batched before keys are queued, if a batch period is configured. */
   readonly gathers?: ResourceName
-  /** Resources of which it does not want to hear when it was itself who wrote. */
+  /** Resources for which the controller ignores its own writes. */
   readonly ignoresOwn?: readonly ResourceName[]
-  /** Changes for which alone it need not be woken: it takes them in whenever it next looks. */
+  /** Matches changes that do not wake the controller; it sees them at its next sync. */
   readonly canWait?: (change: Change) => boolean
-  /** Whether all changes with these aspects are none of its business in a cluster that has only ever had objects of these kinds. */
+  /** Whether changes with this mask can be skipped in a cluster that has only ever held these kinds. */
   readonly sleepsAmong?: (kinds: readonly ResourceName[], changed: ResourceName, aspects: number) => boolean
-  /** Whether a change is none of its business because it has nothing yet to take care of. */
+  /** Whether a change can be skipped because the controller has nothing to manage yet. */
   readonly sleepsThrough?: (change: Change, view: View) => boolean
-  /** Of a resource, the aspects by which it goes (see aspects.ts): where a change touches none of them, it leads to no key. */
+  /** Per resource, the change mask bits that matter (see change-mask.ts). Other changes enqueue nothing. */
   readonly goesBy?: Readonly<Record<ResourceName, number>>
-  /** Which keys to look at again when something of a resource changed. */
+  /** Event handlers: they map a change to the keys to enqueue. */
   readonly watches: Readonly<Record<ResourceName, (change: Change, view: View) => readonly Key[]>>
   readonly reconcile: (view: View, key: Key, memory: unknown) => readonly Command[]
 }
 
-/** The name under which a resource stands in `watches`. */
+/** The key of a resource in `watches`. */
 export const watchedAs = (resource: ResourceName): ResourceName => (servedKind(resource) ? resource : CUSTOM)

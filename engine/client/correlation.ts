@@ -1,22 +1,22 @@
 /**
- * Keeps Events few: after nine messages that differ only in their wording the rest are counted in one, and an object about which a
- * component has said twenty-five things is heard of again only every five minutes; warnings are counted apart.
+ * The Event correlator: aggregation and spam filtering. After nine similar messages, further ones are combined into one
+ * Event. After 25 Events of one type about an object, a component may record one more every five minutes.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/events_cache.go
- * Left out: the recorder's own memory. What was said is looked up in the API server, so Events that expired are forgotten here too,
- * and what was left unsaid is not counted later.
+ * Left out: the recorder's cache. Earlier Events are read from the API server, so expired and dropped Events are not
+ * counted.
  */
 import type { Words } from '../kinds/core/event/brief.ts'
 import { FIRST, PLACES, type Sayings, timeAt, wordsAt } from '../kinds/core/event/sayings.ts'
 import { type Millis, minutes } from '../std/time.ts'
 
-/** What a component has said of an object: at these places. */
+/** One component's Events about an object, as offsets into the object's compact Event list. */
 export interface Said {
   readonly sayings: Sayings
   readonly places: readonly number[]
 }
 
-/** Words, and what `%s` in them stands for. */
+/** An Event template and its `%s` argument. */
 export interface Wording {
   readonly words: Words
   readonly filling: string | null
@@ -24,11 +24,11 @@ export interface Wording {
 
 const COMBINED = '(combined from similar events): '
 
-/** This many messages of one kind stand by themselves. */
+/** The number of similar messages recorded before aggregation starts. */
 const SINGLES = 9
 const SIMILAR_WITHIN: Millis = minutes(10)
 
-/** This much may be said about one object at once, and one thing more each time this passes. */
+/** The spam filter's token bucket, per object. */
 const BURST = 25
 const REFILL: Millis = minutes(5)
 
@@ -39,20 +39,19 @@ const combined = (words: Words): Words => ({ ...words, message: COMBINED + words
 export const isSimilar = (said: Words, words: Words): boolean =>
   said.type === words.type && said.reason === words.reason
 
-/** Whether it is the first thing of its kind, and little was said before: so it mostly is, and then nothing is kept back, combined or counted. */
+/** Fast path: the reason is new and the object has few Events, so no filtering, aggregation or counting applies. */
 export function isFirst(sayings: Sayings, reason: string): boolean {
   for (let at = FIRST; at < sayings.length; at += PLACES)
     if (wordsAt(sayings, at).reason === reason || typeof timeAt(sayings, at) !== 'number') return false
   return sayings.length < FIRST + BURST * PLACES
 }
 
-/** Whether they read the same, of the same object. */
 const isSaid = (sayings: Sayings, at: number, { words, filling }: Wording): boolean =>
   isSimilar(wordsAt(sayings, at), words) &&
   wordsAt(sayings, at).message === words.message &&
   sayings[at + 2] === filling
 
-/** As it will be told: in its own words, or in those for it and others like it. */
+/** Returns the message to record: the original or the combined one. */
 export function asTold(wording: Wording, { sayings, places }: Said, now: Millis): Wording {
   const { words, filling } = wording
   let singles = 0
@@ -66,7 +65,7 @@ export function asTold(wording: Wording, { sayings, places }: Said, now: Millis)
   return singles < SINGLES ? wording : { words: combined(words), filling }
 }
 
-/** Where the same Event stands, which is then counted up. */
+/** The offset of an existing Event whose count should be incremented. */
 export const placeOfSame = (told: Wording, { sayings, places }: Said): number | undefined =>
   places.find((place) => {
     const said = wordsAt(sayings, place)
@@ -74,7 +73,6 @@ export const placeOfSame = (told: Wording, { sayings, places }: Said): number | 
     return said.fieldPath === told.words.fieldPath && (isCounted || isSaid(sayings, place, told))
   })
 
-/** Whether too much of this type was said about the object already. */
 export function isSpam({ sayings, places }: Said, type: string, now: Millis): boolean {
   let spent = 0
   let earliest = now

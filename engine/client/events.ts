@@ -1,11 +1,10 @@
 /**
- * How components tell people what they did: Events. A recorder writes one Event for the first time something happens to an object,
- * and afterwards counts it up instead of writing another. The scheduler speaks the newer form (`series`), everyone
- * else the older one (`count`).
+ * The event recorder. It creates an Event on the first occurrence and increments it on repeats. The scheduler uses
+ * events.k8s.io `series`; other components use `count`.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/{event,events_cache}.go, tools/events/event_recorder.go
- * Left out: the recorder's own cache (what was recorded is looked up in the API server instead, so an Event is counted up as
- * long as it exists). One that somebody has edited is not counted up any more; the next time there is a new one.
+ * Left out: the recorder's cache. Earlier Events are read from the API server, so an Event is incremented as long as it
+ * exists and has not been edited.
  */
 import type { KubeObject } from '../api/object.ts'
 import { sayingsAbout } from '../etcd/diary.ts'
@@ -16,17 +15,16 @@ import type { Millis } from '../std/time.ts'
 import type { EventNote } from './controller.ts'
 import { asTold, isFirst, isSimilar, isSpam, placeOfSame, type Said, type Wording } from './correlation.ts'
 
-/** When something is said, and in which world. */
 export interface Moment {
   readonly now: Millis
   readonly seed: number
 }
 
-/** An Event to be written in the diary. */
+/** A pending write to the event store. */
 export interface Recording {
   readonly about: KubeObject
   readonly brief: BriefEvent
-  /** What it says again. */
+  /** The earlier Event that this one repeats. */
   readonly before: BriefEvent | undefined
 }
 
@@ -47,7 +45,7 @@ const isWorded = (
   words.apiVersion === about.apiVersion &&
   words.isNamespaced === (about.metadata.namespace !== undefined)
 
-/** The same words are one object, of however many Pods they are said. */
+/** Interns Event templates, so that all Pods share one object per message. */
 function wordsOf(note: EventNote, seed: number): Words {
   const { about, type, reason, message, action = '', fieldPath = '' } = note
   const known = spoken.get(message)
@@ -60,7 +58,7 @@ function wordsOf(note: EventNote, seed: number): Words {
   return words
 }
 
-/** What an Event says is the latest of what it stands for. */
+/** A repeated Event carries the latest message. */
 const again = (brief: BriefEvent, { words, filling }: Wording, now: Millis): BriefEvent => ({
   ...brief,
   words,
@@ -69,7 +67,7 @@ const again = (brief: BriefEvent, { words, filling }: Wording, now: Millis): Bri
   last: now,
 })
 
-/** In the newer form the same is counted, in its first words, as long as the object has not changed. */
+/** A series keeps its first message and continues while the object's resourceVersion is unchanged. */
 function recordingInSeries({ sayings, places }: Said, first: Recording, now: Millis): Recording {
   const { words, version } = first.brief
   const before = places
@@ -78,7 +76,7 @@ function recordingInSeries({ sayings, places }: Said, first: Recording, now: Mil
   return before ? { about: first.about, brief: again(before, before, now), before } : first
 }
 
-/** What is written for something of which the like was said before; undefined when too much has been said of the object. */
+/** Correlates an Event with earlier ones. Returns undefined if the spam filter drops it. */
 function recordingAgain(
   sayings: Sayings,
   first: Recording,
@@ -97,10 +95,7 @@ function recordingAgain(
   return { about, brief: again(before, told, now), before }
 }
 
-/**
- * What is written for a note: a new Event, or one more of an old one; undefined when too much has been said of the object.
- * `store` is the API server's.
- */
+/** Builds the write for a new or repeated Event. Returns undefined if the spam filter drops it. */
 export function recordingOf(
   { diary, revision }: Store,
   note: EventNote,

@@ -21,7 +21,7 @@ const changes = fc.array(fc.record({ number: fc.nat(200), app: fc.constantFrom('
   maxLength: 150,
 })
 
-/** No CPUs: the object goes. */
+/** Zero CPUs deletes the object. */
 const changed = (store: Store, { number, app, cpus }: { number: number; app: string; cpus: number }): Store =>
   cpus === 0
     ? remove(store, indexRules, 'pods', `demo/pod-${number}`)

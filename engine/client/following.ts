@@ -1,7 +1,6 @@
 /**
- * What is worked out from many objects, and kept up to date: from one look to the next only what changed in between is looked at, so
- * that a thousand Pods cost no more than the one that has become ready. It is a memory that nobody can see: whatever was
- * looked at before, the answer is the one that would be worked out anew.
+ * Aggregates over many objects, updated incrementally from the changes since the last read. The result always equals a
+ * full recomputation.
  */
 
 import type { KubeObject, ResourceName } from '../api/object.ts'
@@ -10,18 +9,18 @@ import { emptySorted } from '../std/sorted.ts'
 import { type Parts, visitDifferences, visitPartDifferences } from '../std/sorted-differences.ts'
 import type { IndexName, View } from './controller.ts'
 
-/** Whose spec says what it is about. */
+/** An object whose spec selects the aggregated objects. */
 type Asking = KubeObject & { readonly spec: object }
 
-/** `Sum` is changed in place, and must not depend on the order in which objects came and went. */
+/** `Sum` is mutated in place and must not depend on the order of changes. */
 export interface Followed<Subject extends Asking, T extends KubeObject, Sum> {
   readonly resource: ResourceName
-  /** Where everything is found that the subject is about, and perhaps more. */
+  /** An index lookup that returns a superset of the selected objects. */
   readonly found: (subject: Subject) => readonly [index: IndexName, value: string]
   readonly isAbout: (subject: Subject, object: T) => boolean
   readonly begin: (view: View, subject: Subject, objects: readonly T[]) => Sum
   readonly change: (view: View, sum: Sum, before: T | undefined, after: T | undefined) => void
-  /** Something else that the sum depends on: while it is the same, so is what became of each object. */
+  /** An additional dependency. When it changes, the aggregate is recomputed. */
   readonly basis?: (view: View) => unknown
 }
 
@@ -62,8 +61,7 @@ export function following<Subject extends Asking, T extends KubeObject, Sum>(
 }
 
 /**
- * The same for all objects of a resource: `change` brings the tally up to date in place, and what is read from it must not depend on the
- * order in which objects came and went.
+ * An incremental aggregate over all objects of a resource. `change` mutates it in place and must be order-independent.
  */
 export function tallying<T extends KubeObject, Tally>(
   resource: ResourceName,

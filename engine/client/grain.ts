@@ -1,15 +1,15 @@
 /**
- * The grain of time. In a large cluster what would happen within some milliseconds happens at one instant: a throttled controller sends what
- * it may in one go, the scheduler places several Pods before it rests, and the machines' runtimes finish their steps together. Rates
- * and limits are kept, and the API tells time in seconds; but a computer does like things in a row much faster than in turn with others.
+ * The time quantum. In a large cluster, steps within a few milliseconds (throttled requests, scheduling cycles,
+ * container runtime steps) are batched into one instant because batches simulate faster. Rates and limits are
+ * preserved.
  *
- * Left out: in a cluster of a hundred nodes or more, the spread of these steps within a grain: 2 ms there, 100 ms at most.
+ * Left out: timing within a quantum, which is 2 ms at 100 nodes and at most 100 ms.
  */
 import type { Millis } from '../std/time.ts'
 
 const NODES_PER_MILLISECOND = 50
 const COARSEST: Millis = 100
 
-/** One millisecond, the finest there is, below a hundred nodes. */
+/** 1 ms below 100 nodes. */
 export const grainOf = (nodes: number): Millis =>
   Math.max(1, Math.min(Math.floor(nodes / NODES_PER_MILLISECOND), COARSEST))

@@ -1,6 +1,6 @@
 /**
- * A controller's client while it runs: what it has seen, its queue, and the plans its workers are carrying out. Everything here is
- * plain data, so a controller can be killed, stalled, saved or copied at any instant.
+ * The runtime state of a controller: its informer cache, its workqueue and the plans that its workers are executing. It
+ * is plain data, so a controller can be killed, stalled, saved or copied at any time.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/cache (informers), util/workqueue
  */
@@ -26,45 +26,44 @@ import { addKey, EMPTY_QUEUE, failKey, finishKey, forgiveKey, isExpected, takeKe
 import { type Bucket, NO_TOKENS_YET } from './rate-limit.ts'
 import { type AtView, viewOf, withOwnWrite } from './view.ts'
 
-/** What a client knows while news is on its way to it. */
+/** The informer cache while watch events are in flight. */
 export interface Behind {
-  /** The cluster as it was when the first of that news was written. */
+  /** The store as of the first undelivered event. */
   readonly seen: Store
-  /** What it wrote itself since then, which it knows at once; by revision. */
+  /** The client's own writes since then, by revision. They are visible immediately. */
   readonly own: Sorted<LoggedChange, number>
-  /** The cluster as it was told of it: without anything that it wrote since. */
+  /** The store as observed through the watch, without own writes. */
   readonly heard: Store
 }
 
-/** What is left to do of a plan: its commands from number `next` on. */
+/** A reconcile result being executed. `next` is the index of the next command. */
 export interface Plan {
   readonly commands: readonly Command[]
   readonly next: number
 }
 
 export interface Informed {
-  /** Null when it has heard of all that concerns it: then it knows the cluster as it is. */
+  /** Null when the cache is up to date. */
   readonly behind: Behind | null
   readonly queue: WorkQueue
-  /** Keys that come into the queue when the changes that lead to them have been gathered. */
+  /** Keys to enqueue when the batch period ends. */
   readonly gathering: Sorted<true>
-  /** What is left to do of the plan for each key that a worker has. */
+  /** The plan in progress for each key that a worker holds. */
   readonly plans: Sorted<Plan>
   readonly memory: Sorted<unknown>
   readonly bucket: Bucket
-  /** A delivery is on its way. */
+  /** A watch delivery is scheduled. */
   readonly delivering: boolean
-  /** Facts on the agenda that will each take a key. */
+  /** The number of scheduled worker wake-ups, each of which takes a key. */
   readonly wakening: number
 }
 
-/** What a client has seen needs no history: what is new is read in the server's. */
+/** The cache drops the change log, because events are read from the server's log. */
 export function behindSince(store: Store): Behind {
   const seen = withoutHistory(store)
   return { seen, own: emptySorted(), heard: seen }
 }
 
-/** A controller that begins, and knows what was in this store. */
 export const newInformed = (known = emptyStore()): Informed => ({
   behind: behindSince(known),
   queue: EMPTY_QUEUE,
@@ -76,24 +75,21 @@ export const newInformed = (known = emptyStore()): Informed => ({
   wakening: 0,
 })
 
-/** What changed since the last delivery: from the history, or by listing again when that is too long ago. */
+/** The changes since the last delivery. Falls back to a relist if the log has been compacted. */
 export const newsFor = (seen: Store, store: Store): readonly LoggedChange[] =>
   newsSince(store, seen.revision) ?? changesByListing(seen, store)
 
-/** News of what the controller wrote itself, where it does not care to be told again. */
+/** Whether the event is for an own write that the controller ignores. */
 const isIgnored = ({ seen, own }: Behind, { ignoresOwn }: Controller, change: LoggedChange): boolean =>
   ignoresOwn?.includes(change.resource) === true &&
   (hasSorted(own, change.revision) ||
     getObject(seen, change.resource, change.key)?.metadata.resourceVersion === change.after?.metadata.resourceVersion)
 
-/** Whether what a change touched can lead a controller to a key. `resource` is what it is watched as. */
+/** Whether the change mask passes the controller's predicate for the watched resource. */
 export const minds = ({ watches, goesBy }: Controller, resource: ResourceName, aspects: number): boolean =>
   watches[resource] !== undefined && ((goesBy?.[resource] ?? ANYTHING) & aspects) !== 0
 
-/**
- * Whether a controller has to be told of a change, which it watches as `resource`: not of one that leads it to no key, to none that is pressing,
- * or only to such as it will look at in any case.
- */
+/** Whether a change needs a delivery: it is urgent and maps to a key that is not already queued. */
 export function concerns(
   { queue, gathering }: Informed,
   { watches, ignoresOwn, canWait, gathers }: Controller,
@@ -108,7 +104,7 @@ export function concerns(
   return false
 }
 
-/** News arrives: the client knows all there is, and the keys that it concerns are queued, or begin to gather changes. */
+/** Delivers watch events: brings the cache up to date and enqueues or batches the affected keys. */
 export function deliver(client: Informed, controller: Controller, gathers: boolean, store: Store, at: At): Informed {
   const { behind } = client
   const { watches } = controller
@@ -128,7 +124,6 @@ export function deliver(client: Informed, controller: Controller, gathers: boole
   return { ...client, behind: null, queue, gathering, delivering: false }
 }
 
-/** The same with its own writes put into what it has seen. */
 function withOwnSeen(behind: Behind, rules: IndexRules): Behind {
   if (behind.own.size === 0) return behind
   const seen = sortedValues(behind.own).reduce((store, change) => withOwnWrite(store, rules, change), behind.seen)
@@ -141,7 +136,7 @@ export interface Begun {
   readonly plan: readonly Command[]
 }
 
-/** A worker wakes, takes the next key and makes a plan for it; undefined when nothing is in line. `store` is the API server's. */
+/** Takes the next key and reconciles it. Returns undefined if the queue is empty. `store` is the API server's store. */
 export function beginWork(
   client: Informed,
   controller: Controller,
@@ -166,14 +161,14 @@ function remembering(memory: Informed['memory'], key: Key, command: Command): In
 
 type AskCommand = Extract<Command, { do: 'ask' }>
 
-/** What a worker does in one go: everything that needs no request, and the next request or batch of requests. */
+/** One worker step: the commands that need no request, and the next request or batch. */
 export interface Step {
   readonly records: readonly EventNote[]
   readonly asks: readonly AskCommand[]
   readonly lookAgain: Millis | undefined
 }
 
-/** Splits the next step off a plan, with no more requests than may be sent now. */
+/** Splits the next step off a plan, within the rate limit. */
 export function nextStep({ commands, next }: Plan, mostAsks: number): readonly [Step, Plan] {
   const records: EventNote[] = []
   const asks: AskCommand[] = []
@@ -195,20 +190,20 @@ export function nextStep({ commands, next }: Plan, mostAsks: number): readonly [
   ]
 }
 
-/** What an answer means for the plan: go on, or give the key back to be tried again. */
+/** The error in a response, unless the command tolerates it. */
 export function refusalOf(command: AskCommand, body: unknown): Status | undefined {
   if (!isFailure(body)) return undefined
   return command.tolerate?.includes(body.reason as Reason) ? undefined : body
 }
 
-/** The same status written over what is there by now; nothing where it is gone. */
+/** Builds a retry of a status update on the latest object, if it still exists. */
 export function overwriting({ ask }: AskCommand, store: Store): readonly AskCommand[] {
   const there = getObject(store, ask.resource, keyFor(ask.namespace, ask.name ?? ''))
   const { status } = ask.body as { readonly status?: unknown }
   return there ? [{ do: 'ask', ask: { ...ask, body: { ...there, status } as KubeObject } }] : []
 }
 
-/** A value in which every text has `text` for its `%s`; the same value where there is none. */
+/** Replaces `%s` in every string of a value. Returns the same reference if nothing changes. */
 export function filledIn<T>(value: T, text: string): T {
   if (typeof value === 'string') return (value.includes('%s') ? value.replace('%s', () => text) : value) as T
   if (typeof value !== 'object' || value === null) return value
@@ -218,7 +213,6 @@ export function filledIn<T>(value: T, text: string): T {
   return filled.every(([, item], i) => item === entries[i]![1]) ? value : (Object.fromEntries(filled) as T)
 }
 
-/** The note with `text` for the `%s` of its message. */
 export const filledNote = (note: EventNote, filling: string): EventNote =>
   note.message.includes('%s') ? { ...note, filling } : note
 
@@ -227,20 +221,18 @@ function filledList(list: readonly unknown[], text: string): readonly unknown[] 
   return filled.every((item, i) => item === list[i]) ? list : filled
 }
 
-/** The controller knows at once what it wrote itself. */
 export function knowOwnWrites(client: Informed, changes: readonly LoggedChange[]): Informed {
   if (!client.behind) return client
   const own = changes.reduce((known, change) => setSorted(known, change.revision, change), client.behind.own)
   return { ...client, behind: { ...client.behind, own } }
 }
 
-/** The plan is carried out. */
 export function finishWork(client: Informed, key: Key): Informed {
   const queue = forgiveKey(finishKey(client.queue, key), key)
   return { ...client, queue, plans: deleteSorted(client.plans, key) }
 }
 
-/** The plan was refused: the key is looked at again after a while. */
+/** Ends a failed plan and returns the backoff delay. */
 export function failWork(client: Informed, key: Key): readonly [Informed, Millis] {
   const [queue, delay] = failKey(finishKey(client.queue, key), key)
   return [{ ...client, queue, plans: deleteSorted(client.plans, key) }, delay]
@@ -252,14 +244,13 @@ export const addWork = (client: Informed, key: Key): Informed => ({
   gathering: deleteSorted(client.gathering, key),
 })
 
-/** How many more keys could be taken by workers that have nothing to do. */
 export const idleWorkers = (client: Informed, controller: Controller): number =>
   Math.min(controller.workers - client.queue.working - client.wakening, client.queue.line.size - client.wakening)
 
-/** Killed and started again: nothing is remembered but what the API server will tell. */
+/** A restarted controller has no state and relists. */
 export const restarted = (): Informed => newInformed()
 
-/** An ask with who asks. What the cluster's own parts write whole is of the right shape by construction. */
+/** Adds the client's identity. Requests from built-in components are trusted to be well-formed. */
 export function requestOf(ask: Ask, user: User, userAgent: string): Request {
   const { verb, resource, subresource, namespace, name, body, patchType, foreseen, isComplete, options } = ask
   const wanted: Whole<Ask> & Pick<Request, 'user' | 'userAgent' | 'trusted'> = {
@@ -280,10 +271,10 @@ export function requestOf(ask: Ask, user: User, userAgent: string): Request {
   return wanted as Request
 }
 
-/** Every field is named, so that all requests have one shape. */
+/** Lists every field, so that all requests share one hidden class. */
 type Whole<T> = { readonly [Key in keyof Required<T>]: T[Key] | undefined }
 
-/** `system:…` is a user of its own and no account. */
+/** A name that starts with `system:` is a user, not a ServiceAccount. */
 export const controllerUser = (name: string): User => ({
   name: name.startsWith('system:') ? name : `system:serviceaccount:kube-system:${name}`,
   groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system', 'system:authenticated'],

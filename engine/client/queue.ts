@@ -1,25 +1,25 @@
 /**
- * The work queue of a controller: never the same key twice at once, never a change forgotten. A key that is added while a
- * worker has it is kept aside and queued again when that worker is done.
+ * A controller's rate-limited workqueue. Keys are deduplicated and never processed by two workers at once. A key added
+ * during processing is requeued afterwards.
  *
  * Upstream: staging/src/k8s.io/client-go/util/workqueue/{queue,default_rate_limiters}.go
- * Left out: the overall token bucket (10 a second, 100 at once) beside the back-off per key.
+ * Left out: the overall token bucket (10 QPS, burst 100). Only per-key backoff is modelled.
  */
 import type { Key } from '../api/object.ts'
 import { deleteSorted, emptySorted, firstSorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 
-/** Whether a key waits in line or a worker has it; what is wanted meanwhile is looked at again when that worker is done. */
+/** 'waits' is queued, 'taken' is processing, and 'wanted' is processing and dirty. */
 type KeyState = 'waits' | 'taken' | 'wanted'
 
 export interface WorkQueue {
-  /** Keys in line, by their number in the line. */
+  /** Queued keys by sequence number. */
   readonly line: Sorted<Key, number>
   readonly lastNumber: number
   readonly states: Sorted<KeyState>
-  /** How many workers have a key. */
+  /** The number of keys being processed. */
   readonly working: number
-  /** How often each key failed in a row. */
+  /** Consecutive failures per key. */
   readonly failures: Sorted<number>
 }
 
@@ -48,13 +48,12 @@ export function addKey(queue: WorkQueue, key: Key): WorkQueue {
   return state === 'taken' ? { ...queue, states: setSorted(queue.states, key, 'wanted') } : queue
 }
 
-/** Whether a worker will take the key in any case, and see then what has changed until then. */
+/** Whether the key is queued or dirty, so that a future sync is certain. */
 export function isExpected({ states }: WorkQueue, key: Key): boolean {
   const state = getSorted(states, key)
   return state === 'waits' || state === 'wanted'
 }
 
-/** Hands the first key in line to a worker. */
 export function takeKey({
   line,
   lastNumber,
@@ -69,7 +68,6 @@ export function takeKey({
   return [{ line: deleteSorted(line, number), lastNumber, states: taken, working: working + 1, failures }, key]
 }
 
-/** The worker has finished with the key. */
 export function finishKey(queue: WorkQueue, key: Key): WorkQueue {
   const working = queue.working - 1
   if (getSorted(queue.states, key) === 'wanted') return inLine(queue, key, working)
@@ -79,7 +77,7 @@ export function finishKey(queue: WorkQueue, key: Key): WorkQueue {
 const FIRST_RETRY: Millis = 5
 const LONGEST_RETRY: Millis = 1_000_000
 
-/** Counts a failure and says after how long to try again: 5 ms, 10 ms, 20 ms … 1,000 s. */
+/** Counts a failure and returns the exponential backoff: 5 ms, 10 ms, 20 ms … 1,000 s. */
 export function failKey(queue: WorkQueue, key: Key): readonly [WorkQueue, Millis] {
   const failed = getSorted(queue.failures, key) ?? 0
   const delay = Math.min(FIRST_RETRY * 2 ** failed, LONGEST_RETRY)

@@ -1,7 +1,6 @@
 /**
- * What a client knows. A view is a pointer to a store as it was at the last delivery, with the client's own writes
- * applied to it: others' news comes late, one's own is never forgotten. That one rule stands in for upstream's
- * expectations, and is what keeps a controller from creating the same Pod twice.
+ * The lister over an informer cache: the store as of the last watch delivery, plus the client's own writes. Reading own
+ * writes replaces upstream's expectations and prevents a controller from creating the same Pod twice.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/cache
  */
@@ -31,7 +30,7 @@ interface Look extends View {
 
 const storeOf = (view: View): Store => (view as Look).store
 
-/** Somebody looks with every fact, so all views have the same functions: what they read is in `this`. */
+/** A view is created for every fact, so views share their methods and read state from `this`. */
 function heard(this: View): View {
   return viewOf((this as Look).told, this)
 }
@@ -61,7 +60,7 @@ export function viewOf(store: Store, { now, draw, answerTo }: AtView, told = sto
   return look
 }
 
-/** A write of one's own, seen before the watch tells of it. */
+/** Applies an own write before its watch event arrives. */
 export const withOwnWrite = (seen: Store, rules: IndexRules, { resource, key, after }: LoggedChange): Store => ({
   ...seen,
   collections: applyChange(seen.collections, rules, resource, key, after),

@@ -1,8 +1,8 @@
 /**
- * APIs that others than the API server answer for: an APIService names the Service behind which they are, and the server passes requests on.
+ * The API aggregation layer: the API server proxies requests for an APIService to the Service that it names.
  *
  * Upstream: staging/src/k8s.io/kube-aggregator
- * Left out: servers of one's own behind an APIService, but for what a plain web server in a Pod can answer.
+ * Left out: custom extension API servers, beyond what a plain web server in a Pod can serve.
  */
 import type { KubeObject } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
@@ -33,13 +33,12 @@ const placeOf = ({ spec }: APIService): string => `${spec!.service!.namespace}/$
 const serviceOf = (world: World, api: APIService): Service | undefined =>
   getObject(storeOf(world), 'services', placeOf(api)) as Service | undefined
 
-/** A machine whose kubelet answers. */
 function answering(world: World, node: string): Machine | undefined {
   const machine = getSorted(world.machines, node)
   return machine?.kubelet.running && !hasSorted(world.faults.down, node) ? machine : undefined
 }
 
-/** What a metrics server that first asked then would see of the world. */
+/** The data available to a metrics-server whose first scrape was at `firstAt`. */
 function measurable(world: World, firstAt: number): Measurable {
   const store = storeOf(world)
   return {
@@ -59,7 +58,7 @@ function measurable(world: World, firstAt: number): Measurable {
   }
 }
 
-/** When the metrics server behind this port first asked the kubelets; undefined when something else is there. */
+/** The time of the first scrape by the metrics-server on this port; undefined if another program listens there. */
 function metricsSince(world: World, pod: Pod, port: number): number | undefined {
   const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
   const record = machine && recordIn(machine, pod.metadata.uid)
@@ -78,7 +77,7 @@ function parsed(text: string): unknown {
 const listed = (headers: HttpRequest['headers']) =>
   Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, text] as const))
 
-/** Who asks: the server behind believes this one. */
+/** The front-proxy headers that pass the authenticated user to the extension API server. */
 const saying = ({ name, groups }: User) => [
   ['X-Remote-User', name] as const,
   ...groups.map((group) => ['X-Remote-Group', group] as const),
@@ -86,11 +85,14 @@ const saying = ({ name, groups }: User) => [
 
 const network = part<typeof import('./traffic.ts')>('network')
 
-/** Whoever is asked in the place of the API server. */
+/** Handles a request that the API server delegates to an extension API server or to a component's HTTP endpoint. */
 export const answerInstead = (world: World, question: BehindQuestion | PageQuestion): BehindAnswer =>
   'program' in question ? network().answerServer(world, question) : answerBehind(world, question)
 
-/** The answer of whoever is behind the Service. What it changes in him is kept where the door lends a way to ask. */
+/**
+ * Proxies a request to the APIService's backend. Changes to the backend's state are kept only if the caller provides
+ * `call`.
+ */
 function answerBehind(world: World, { api, user, http, call }: BehindQuestion): BehindAnswer {
   const service = serviceOf(world, api)
   const port = api.spec!.service!.port ?? HTTPS_PORT

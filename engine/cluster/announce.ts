@@ -1,6 +1,6 @@
 /**
- * News of writes on its way to those who watch. Who watches what is known beforehand, so a write wakes only the
- * clients it concerns, and a client that has a delivery on its way gets the rest with it.
+ * Dispatches watch events to clients. Watches are known in advance, so a write wakes only the clients that it affects.
+ * Events for a client with a pending delivery are batched into that delivery.
  */
 import type { ResourceName } from '../api/object.ts'
 import { aspectsOf } from '../client/aspects.ts'
@@ -18,7 +18,7 @@ import type { Millis } from '../std/time.ts'
 import { deliveryLatency } from './latency.ts'
 import { atOf, storeOf, type World, withController } from './world.ts'
 
-/** What each cohort watches. */
+/** The resources that each shared informer watches. */
 const COHORT_WATCHES: Readonly<Record<string, readonly ResourceName[]>> = {
   'kube-scheduler': SCHEDULER_WATCHES,
   kubelets: ['pods', 'nodes', 'configmaps', 'secrets', 'persistentvolumeclaims', 'persistentvolumes'],
@@ -28,14 +28,15 @@ const COHORT_WATCHES: Readonly<Record<string, readonly ResourceName[]>> = {
 
 export const COHORTS: readonly string[] = Object.keys(COHORT_WATCHES)
 
-/** Who watches a resource. */
 interface Audience {
-  /** What controllers watch it as. */
+  /** The resource name under which controllers watch it. */
   readonly resource: ResourceName
   readonly cohorts: readonly string[]
-  /** What the cluster had that was looked at last; undefined for one with many kinds, where nobody sleeps. */
+  /**
+   * The store's collections at the last lookup; undefined for a store with many kinds, where no controller is skipped.
+   */
   kinds: readonly ResourceName[] | undefined
-  /** Those that may find a key in a change there, by what it touched: there are few such numbers, and each is worked out once. */
+  /** The controllers whose predicates match, cached by change mask. */
   readonly minding: Map<number, readonly Controller[]>
 }
 
@@ -64,8 +65,8 @@ function controllersMinding(audience: Audience, aspects: number, { collections }
 }
 
 /**
- * Whether a cohort has to be told. Two learn nothing from most changes of Pods: nearly all are statuses. They hear of the rest together with
- * the next that they have to be told of.
+ * Whether the change needs a delivery now. Most Pod changes are status updates that the kubelets and the scheduler
+ * ignore; they receive those with the next relevant event.
  */
 const isPressing = (cohort: string, change: LoggedChange): boolean =>
   change.resource !== 'pods' || (cohort === 'kubelets' ? isNewsToKubelets(change) : isNewsToScheduler(change))
@@ -93,15 +94,15 @@ function sendToCohort(world: World, client: string): World {
 }
 
 /**
- * Sends a client the news of what came after `known`, if it knew that much; the same world when some is on its way, or when
- * nothing reaches it.
+ * Schedules delivery of the watch events since `known`. Does nothing if a delivery is pending or the client is
+ * unreachable.
  */
 export function sendNews(world: World, client: string, known = storeOf(world)): World {
   const informed = getNamed(world.controllers, client)
   return informed ? sendToController(world, client, informed, known) : sendToCohort(world, client)
 }
 
-/** A controller that knew everything, until what it wrote itself became news to it. */
+/** Applies a controller's own writes to its cache, if the cache was current until those writes. */
 function withOwnWrites(
   world: World,
   after: World,
@@ -113,7 +114,6 @@ function withOwnWrites(
   return withController(world, writer!, knowOwnWrites(informed, changes))
 }
 
-/** Sends the news of one change to those whom it concerns. */
 function tell(world: World, change: LoggedChange, known: Store, writer: string | undefined, view: View): World {
   const audience = audienceOf(change.resource)
   let told = world
@@ -130,7 +130,7 @@ function tell(world: World, change: LoggedChange, known: Store, writer: string |
   return told
 }
 
-/** Sends news of everything that was written between two worlds. The one who wrote it knows it already. */
+/** Dispatches watch events for all writes between two worlds. The writer has already seen its own writes. */
 export function announce(before: World, after: World, writer?: string): World {
   const known = storeOf(before)
   const store = storeOf(after)

@@ -1,6 +1,6 @@
 /**
- * Requests of the cluster's own parts where the way to the API server is not the shortest: webhooks may have a say, so that Pods of the world
- * are asked and may change by it, or the server itself runs in a Pod and may not answer.
+ * The slow path for requests from built-in components. It is used when admission webhooks may be called, which can
+ * change the state of their Pods, or when the API server runs in a Pod and may be unavailable.
  */
 import { handle } from '../apiserver/handle.ts'
 import type { Request, Response } from '../apiserver/request.ts'

@@ -1,7 +1,7 @@
 /**
- * Programs in Pods ask servers, in their own Pod, on their machine or on others, and so does whoever is outside.
+ * Delivers requests from processes in Pods, and from external clients, to servers anywhere in the cluster.
  *
- * Upstream: nothing; there a packet simply arrives
+ * Upstream: no counterpart; the network does this.
  */
 
 import { viewOf } from '../client/view.ts'
@@ -27,7 +27,7 @@ interface Server {
   readonly port: number
 }
 
-/** A process asks a server somewhere in the cluster: the way there is traced, and the server's program answers at once. */
+/** Connects a process to a server: traces the packet's route, then calls the server program synchronously. */
 function dialFrom(desk: Desk): Dial {
   return (from, host, port, request, asking) => {
     const to = destinationOf(desk.world, from, host, port, {
@@ -46,11 +46,14 @@ function dialFrom(desk: Desk): Dial {
   }
 }
 
-/** What programs of the cluster tell of themselves follows from the world; undefined for what a server in a Pod answers itself. */
+/**
+ * Serves component endpoints such as /metrics, which are computed from the world; undefined if the Pod's own program
+ * handles the request.
+ */
 const toldAt = (world: World, to: Server, request: HttpRequest): HttpResponse | undefined =>
   isDaemon(to.pod) || request.path.startsWith('/metrics') ? network().answerAt(world, to, request) : undefined
 
-/** The API server is a server like any other, to programs in Pods and to whoever has no kubectl. */
+/** Sends a plain HTTP request to the API server, as a program in a Pod or a client without kubectl does. */
 export function askApiServer(desk: { world: World }, request: HttpRequest, machine?: string): HttpResponse {
   const other = desk.world.controlPlane && controlPlane().instead(desk.world, machine, request)
   if (other) return other
@@ -71,7 +74,7 @@ function serve(desk: Desk, to: Server, request: HttpRequest): HttpResponse | Fet
   return answer
 }
 
-/** A request has come from outside of any machine to a server in a Pod. */
+/** Delivers an external request to a server in a Pod. */
 export function askServer(
   world: World,
   to: Server,
@@ -82,7 +85,7 @@ export function askServer(
   return [desk.world, answer]
 }
 
-/** The files among which one lies, as somebody had them who has written it last. */
+/** The file system that holds the most recent version of `path`, among the disks and the other machines. */
 export function filesElsewhere({ machines, disks = noFiles }: World, machine: string, path: string): Files {
   let [latest, found] = [getSorted(disks, path)?.modified ?? -1, disks]
   for (const one of sortedValues(machines)) {

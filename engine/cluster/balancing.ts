@@ -1,6 +1,6 @@
 /**
- * How a packet from the world outside that was sent to a balancer's address gets into the cluster: the balancer hands it, as it is, to one of
- * the machines behind it that say they can take it, and the rules of kube-proxy there do the rest.
+ * Routes external packets sent to a load balancer's IP address. The load balancer forwards a packet unchanged to a
+ * healthy node, where kube-proxy's rules take over.
  *
  * Upstream: pkg/proxy/healthcheck
  */
@@ -11,7 +11,7 @@ import type { Packet } from '../node/network/packet.ts'
 import { hasSorted, sortedValues } from '../std/sorted.ts'
 import { atOf, cohortOf, type World } from './world.ts'
 
-/** Machines with a ready Pod of the Service, as their kube-proxies know it. */
+/** The nodes with a ready endpoint of the Service, according to kube-proxy's cache. */
 function machinesWithPods(world: World, service: string): ReadonlySet<string | undefined> {
   const { seen } = cohortOf(world, 'kube-proxies')
   const slices = objectsByIndex(seen, 'endpointslices.discovery.k8s.io', 'service', service) as readonly unknown[]
@@ -19,7 +19,7 @@ function machinesWithPods(world: World, service: string): ReadonlySet<string | u
   return new Set(endpoints.filter(({ conditions }) => conditions?.ready !== false).map(({ nodeName }) => nodeName))
 }
 
-/** Who answers the balancer that all is well: with the policy `Local` only a machine that has somebody to serve. */
+/** The nodes that pass the health check. With `externalTrafficPolicy: Local`, a node needs a ready local endpoint. */
 function healthyHosts(world: World, { service, hosts }: Balancer): readonly string[] {
   const running = hosts.filter((name) => hasSorted(world.machines, name) && !hasSorted(world.faults.down, name))
   const found = getObject(cohortOf(world, 'kube-proxies').seen, 'services', service) as Service | undefined
@@ -28,7 +28,7 @@ function healthyHosts(world: World, { service, hosts }: Balancer): readonly stri
   return running.filter((name) => serving.has(name))
 }
 
-/** The machine that gets the packet; undefined when nobody has the address, or nobody is there to take it. */
+/** The node that receives the packet; undefined if no load balancer has the address or no node is healthy. */
 export function hostBehind(world: World, packet: Packet): string | undefined {
   const { destination, destinationPort, source, sourcePort } = packet
   const balancer = sortedValues(world.cloud!.balancers).find(

@@ -1,5 +1,6 @@
 /**
- * The scheduler and the machines in the world: facts reach them, and what they order becomes facts.
+ * Connects the scheduler and the machines to the world: delivers facts to them and turns their effects into scheduled
+ * facts.
  */
 import { isStatus } from '../api/status.ts'
 import type { Response } from '../apiserver/request.ts'
@@ -35,7 +36,7 @@ export const SCHEDULER: Speaker = {
 
 const NODE_GROUPS = ['system:nodes', 'system:authenticated']
 
-/** The speaker of each machine's kubelet, made once. */
+/** The client identity of each kubelet, cached by node name. */
 const kubelets = new Map<string, Speaker>()
 
 export function kubeletOf(name: string): Speaker {
@@ -54,11 +55,11 @@ const speakerOf = (from: string): Speaker => (from === 'kube-scheduler' ? SCHEDU
 
 type ComponentFact = SchedulerFact | MachineFact
 
-/** With whom it happens to. */
+/** Adds the recipient to a fact. */
 const addressed = (fact: ComponentFact, to: string) =>
   (to === 'kube-scheduler' ? { ...fact, client: to } : { ...fact, machine: to }) as Fact
 
-/** Mostly nothing is wrong, and nobody has to be looked up. */
+/** Skips the lookup in the common case that nothing is down. */
 const isDown = ({ faults: { down } }: World, name: string): boolean => down.size > 0 && hasSorted(down, name)
 
 function askFact(from: string, { ask: wanted, tag }: Extract<Order<never>, { do: 'ask' }>): AskFact {
@@ -67,7 +68,7 @@ function askFact(from: string, { ask: wanted, tag }: Extract<Order<never>, { do:
     : { type: 'ask/arrived', from, ask: wanted, tag }
 }
 
-/** Carries out the orders of a component: what it says at once, the rest as facts to come. */
+/** Applies a component's effects: records Events at once and schedules the rest as facts. */
 export function obey(world: World, from: string, orders: readonly Order<ComponentFact>[]): World {
   const { now } = world
   let { agenda } = world
@@ -88,16 +89,19 @@ export function onSchedulerFact(world: World, fact: SchedulerFact | ClientFact):
   return obey({ ...world, scheduler: turn[0] }, 'kube-scheduler', turn[1])
 }
 
-/** A world that changes while one machine's turn lasts: its programs may ask programs on other machines, who change by it. */
+/**
+ * Holds the current world while a machine handles a fact. Its programs can call programs on other machines and change
+ * their state.
+ */
 export interface Desk {
   world: World
-  /** Machines in the middle of a turn: what comes back to them meanwhile is part of it. */
+  /** The machines that are handling a fact. Requests that come back to one of them join its context. */
   turns: Map<string, Turn> | undefined
-  /** How many connections were opened: each may lead to another endpoint. */
+  /** The number of connections opened so far; each can be routed to a different endpoint. */
   dialled: number
 }
 
-/** What the machine may see and ask. */
+/** The clock, cache and network that a machine has access to. */
 export function atMachine(desk: Desk): AtMachine {
   const at = atOf(desk.world)
   const view = viewOf(cohortOf(desk.world, 'kubelets').seen, at)
@@ -118,7 +122,10 @@ export function onAskArrived(world: World, fact: AskFact): World {
   return answer(asked[0], fact.from, fact.tag, asked[1].body)
 }
 
-/** Who is down or dying asks nothing, and requests and answers may get lost. */
+/**
+ * Handles a request while faults are active: a component that is down or crashing sends nothing, and requests and
+ * responses can be lost.
+ */
 function askInTrouble(world: World, { from, ask: wanted, tag }: AskFact): World {
   if (hasSorted(world.faults.down, from) || isDying(world, from)) return world
   const lost = loseRequest(world, from)
@@ -127,7 +134,10 @@ function askInTrouble(world: World, { from, ask: wanted, tag }: AskFact): World 
   return answer(survive(asked, from), from, tag, lost ? LOST : response.body)
 }
 
-/** What a kubelet foresaw is refused where its Pod has changed: then its patch is written, and merged. */
+/**
+ * A kubelet's precomputed patch result is rejected with 409 if the Pod has changed. The request is then retried as an
+ * ordinary patch.
+ */
 function carryOut(world: World, from: string, wanted: Ask): readonly [World, Response] {
   const asked = ask(world, speakerOf(from), wanted)
   return wanted.foreseen && asked[1].code === 409 ? ask(world, speakerOf(from), withPatch(wanted)) : asked
@@ -154,7 +164,7 @@ type OnNode = { readonly spec?: { readonly nodeName?: string } }
 
 const NOBODY: readonly string[] = []
 
-/** The machines whose kubelets learn something from a change. */
+/** The nodes whose kubelets are affected by a change. */
 function machinesFor(change: LoggedChange, store: Store): readonly string[] {
   if (change.resource === 'nodes') return [change.key]
   if (change.resource === 'configmaps' || change.resource === 'secrets') return machinesUsing(change, store)
@@ -170,7 +180,6 @@ function machinesUsing({ resource, key }: LoggedChange, store: Store): readonly 
   return [...new Set(names.filter((name) => name !== ''))].sort()
 }
 
-/** What each machine has to hear. */
 function changesByMachine(news: readonly LoggedChange[], { machines, server }: World): ReadonlyMap<string, Change[]> {
   const byMachine = new Map<string, Change[]>()
   for (const change of news)
@@ -182,7 +191,7 @@ function changesByMachine(news: readonly LoggedChange[], { machines, server }: W
   return byMachine
 }
 
-/** News reaches a cohort: its cursor moves on, and each member hears what concerns it. */
+/** Delivers watch events to a shared informer: advances its cache and passes each member the events that affect it. */
 export function onCohortDelivered(world: World, name: string): World {
   const cohort = cohortOf(world, name)
   if (hasSorted(world.faults.stalled, name)) return withCohort(world, name, { ...cohort, delivering: false })

@@ -1,7 +1,6 @@
 /**
- * Controllers in the world: news reaches them, workers take keys and make plans, and the plans' requests arrive one
- * after another. Between any two of these steps anything may happen, and any of them may be the last
- * before a crash.
+ * Runs controllers: delivers watch events, lets workers take keys from the workqueue and compute plans, and sends each
+ * plan's requests in order. Other facts, including a crash, can occur between any two steps.
  */
 import type { Key, KubeObject } from '../api/object.ts'
 import { isFailure, type Status } from '../api/status.ts'
@@ -56,7 +55,7 @@ const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] 
 
 const speakers = new Map<string, Speaker>()
 
-/** Made when it first speaks. */
+/** A controller's client identity, cached on first use. */
 function speakerOf(client: string): Speaker {
   const known = speakers.get(client)
   if (known) return known
@@ -68,7 +67,7 @@ function speakerOf(client: string): Speaker {
   return speaker
 }
 
-/** One controller may stand for several programs, each with an account of its own. */
+/** A command can run under another ServiceAccount, because one controller may model several upstream ones. */
 function speakerFor(client: string, { as }: { readonly as?: string }): Speaker {
   const own = speakerOf(client)
   return as === undefined ? own : { ...own, user: controllerUser(as) }
@@ -79,7 +78,7 @@ export const later = (world: World, delay: Millis, fact: Fact): World => ({
   agenda: schedule(world.agenda, world.now + delay, fact),
 })
 
-/** Puts a controller back into the world; its idle workers take a key each, at this instant but after what is already due in it. */
+/** Stores the controller's state and schedules its idle workers, after the facts already due at this instant. */
 function wakeWorkers(world: World, client: string, informed: Informed): World {
   const idle = idleWorkers(informed, definitionOf(client))
   if (idle <= 0) return withController(world, client, informed)
@@ -97,7 +96,7 @@ function onDelivered(world: World, client: string): World {
   return wakeWorkers(gathering(world, client, informed, told), client, told)
 }
 
-/** Keys that began to gather changes come due when that time is over. */
+/** Schedules each newly batched key for the end of the endpoint batch period. */
 function gathering(world: World, client: string, before: Informed, after: Informed): World {
   let next = world
   const { endpointBatch } = world.controllerSettings
@@ -122,7 +121,7 @@ function hasAsks({ commands, next }: Plan): boolean {
   return false
 }
 
-/** The next requests travel. Their turn is theirs from now on, so that those who come later wait behind them. */
+/** Sends the plan's next requests. Their rate limiter tokens are reserved now, so later requests wait behind them. */
 function onItsWay(world: World, client: string, informed: Informed, key: Key, plan: Plan): World {
   const { rate } = world.controllerSettings
   const bucket = filled(informed.bucket, rate, world.now)
@@ -133,7 +132,7 @@ function onItsWay(world: World, client: string, informed: Informed, key: Key, pl
   return { ...world, agenda, controllers: setSorted(world.controllers, client, paid) }
 }
 
-/** Sends the plan's next request on its way, or carries out at once what needs none. */
+/** Sends the plan's next request, or finishes the plan if no requests remain. */
 function goOn(world: World, client: string, informed: Informed, key: Key, plan: Plan): World {
   if (hasAsks(plan)) return onItsWay(world, client, informed, key, plan)
   const left = plan.commands.slice(plan.next)
@@ -160,7 +159,7 @@ const onDue = (world: World, client: string, key: Key): World =>
 type AskCommand = Step['asks'][number]
 type RequestArrived = Extract<ControllerFact, { type: 'request/arrived' }>
 
-/** While news is on its way to it, a controller knows at least what it was told of its own requests. */
+/** While watch events are in flight, a controller still sees the results of its own writes. */
 function knowing(before: World, after: World, client: string): World {
   const informed = controllerOfWorld(after, client)
   if (!informed.behind || after.server === before.server) return after
@@ -188,10 +187,10 @@ function carryOut(world: World, client: string, command: AskCommand): readonly [
   return [note ? record(known, speaker, note) : known, undefined]
 }
 
-/** The name of what was answered with: the server may have chosen it. */
+/** The name of the returned object, which the server may have generated. */
 const nameIn = ({ body }: Response): string => ('metadata' in body && (body as KubeObject).metadata.name) || ''
 
-/** What a client sees of a request whose answer never came. */
+/** The error that a client sees when no response arrives. */
 const LOST: Status = {
   kind: 'Status',
   apiVersion: 'v1',
@@ -202,7 +201,7 @@ const LOST: Status = {
   code: 504,
 }
 
-/** What is left to do after a refusal; undefined where the key is given back. */
+/** The plan that remains after an error; undefined if the key must be requeued. */
 function afterRefusal(world: World, command: AskCommand, { message = '' }: Status, rest: Plan): Plan | undefined {
   if (command.insists)
     return { commands: [...overwriting(command, storeOf(world)), ...rest.commands.slice(rest.next)], next: 0 }

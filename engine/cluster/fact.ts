@@ -1,7 +1,7 @@
 /**
- * Everything that can happen, about thirty kinds in all, however many kinds of object there are: creating a ConfigMap and
- * creating a Pod are both a request that arrives. Facts are past tense and cannot fail; what is asked for may be
- * refused, and the refusal is a fact too.
+ * A fact is an input to the simulation's reducer, like an action in Redux. There are about thirty types, independent of
+ * API kinds: creating a ConfigMap and creating a Pod are both a request that arrives. Facts cannot fail; a rejected
+ * request produces an error response, which is also a fact.
  */
 import type { Key } from '../api/object.ts'
 import type { Ask } from '../client/controller.ts'
@@ -14,18 +14,17 @@ import type { ControlPlaneFact } from './control-plane/slice.ts'
 import type { HttpFact } from './front-door.ts'
 import type { Page } from './internet.ts'
 
-/** What happens to a controller and its client. */
 export type ControllerFact =
-  /** Everything up to now reaches this client. */
+  /** All pending watch events reach this client. */
   | { readonly type: 'changes/delivered'; readonly client: string }
-  /** A worker takes the next key in line and makes a plan. */
+  /** A worker takes the next key from the workqueue and computes a plan. */
   | { readonly type: 'key/taken'; readonly client: string }
-  /** A key that was to be looked at again comes due. */
+  /** A key's requeue delay has passed. */
   | { readonly type: 'key/due'; readonly client: string; readonly key: Key }
-  /** The next requests of the plan for a key, so many of them, reach the API server. */
+  /** The next `asks` requests of a key's plan reach the API server. */
   | { readonly type: 'request/arrived'; readonly client: string; readonly key: Key; readonly asks: number }
 
-/** What a component (the scheduler, a kubelet) asked for reaches the API server. */
+/** A request from the scheduler or a kubelet reaches the API server. */
 export interface AskFact {
   readonly type: 'ask/arrived'
   readonly from: string
@@ -33,32 +32,35 @@ export interface AskFact {
   readonly tag?: string
 }
 
-/** What a person does at a terminal or in the editor. */
+/** User input at a terminal or in the editor. */
 export type PersonFact =
-  /** `inPause`: as time stands still, programs take none to start. */
+  /** `inPause`: the clock is paused, so programs start without delay. */
   | { readonly type: 'line/entered'; readonly terminal: string; readonly line: string; readonly inPause?: true }
   | { readonly type: 'key/pressed'; readonly terminal: string; readonly press: 'interrupt' | 'endOfInput' }
   | { readonly type: 'file/saved'; readonly terminal: string; readonly path: string; readonly text: string }
-  /** What the internet has at this address, for the command that asks for it next. */
+  /** A response fetched from the internet, for the next command that requests this URL. */
   | { readonly type: 'page/fetched'; readonly address: string; readonly page: Page }
-  /** A program that runs at a terminal (`sleep`, `-w`, `rollout status`) looks again. */
+  /** A long-running terminal program (`sleep`, `-w`, `rollout status`) wakes up. */
   | { readonly type: 'program/woke'; readonly terminal: string }
 
-/** What is done at the provider of the machines, by a person or by an accident. */
+/**
+ * An operation or fault at the cloud provider. `rent` creates an instance, `giveBack` deletes one, and `mend` clears
+ * faults.
+ */
 export type CloudDeed =
   | { readonly do: 'rent' }
   | { readonly do: 'stop' | 'start' | 'giveBack'; readonly machine: string }
-  /** Its API answers everybody with this, until it is mended. */
+  /** The provider's API fails every request with the message `saying` until `mend`. */
   | { readonly do: 'fail'; readonly saying: string }
-  /** From now on a balancer takes so long. */
+  /** Sets how long provisioning a load balancer takes. */
   | { readonly do: 'slowDown'; readonly to: Millis }
   | { readonly do: 'mend' }
 
-/** What breaks, and what heals it. Drawn by a search, typed by a teacher, chosen in the page. */
+/** Injected faults and their recovery. */
 export type FaultFact =
   /**
-   * A controller, the scheduler or a machine's kubelet is killed: it forgets all it had seen and starts again after `restartAfter`. With
-   * `afterWrites` it first writes so many times, and dies before it can do what should come next.
+   * Kills a controller, the scheduler or a kubelet. It loses its in-memory state and restarts after `restartAfter`.
+   * With `afterWrites`, it crashes right after that many writes.
    */
   | {
       readonly type: 'component/crashed'
@@ -67,12 +69,12 @@ export type FaultFact =
       readonly afterWrites?: number
     }
   | { readonly type: 'component/started'; readonly client: string }
-  /** News no longer reaches a client, until its watch resumes. */
+  /** A client receives no watch events until its watch resumes. */
   | { readonly type: 'watch/stalled'; readonly client: string }
   | { readonly type: 'watch/resumed'; readonly client: string }
-  /** A client no longer knows how far it had read: it lists everything again, and sees only what has come of the changes. */
+  /** A client loses its watch position and must relist, so it misses intermediate states. */
   | { readonly type: 'watch/dropped'; readonly client: string }
-  /** The next requests of a client are lost on the way; with `answer`, they happen and only the answer is lost. */
+  /** A client's next requests are lost. With `answer`, they take effect and only the responses are lost. */
   | { readonly type: 'requests/lost'; readonly client: string; readonly count: number; readonly answer?: true }
   | { readonly type: 'machine/crashed'; readonly machine: string }
   | { readonly type: 'machine/booted'; readonly machine: string }

@@ -1,6 +1,6 @@
 /**
- * The door for whoever speaks HTTP from outside the world: a real kubectl, a test, a replayed conversation. What changes the world this
- * way is a fact like any other, so it can be kept, shared and played again.
+ * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so
+ * it can be saved, shared and replayed.
  */
 import { jsonText } from '../apiserver/http/json-text.ts'
 import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
@@ -21,12 +21,12 @@ export { askProvider } from './provider.ts'
 export interface HttpFact {
   readonly type: 'http/arrived'
   readonly request: HttpRequest
-  /** Whom the connection identifies: by a token that was given out beside the cluster. */
+  /** The user that a static token on the connection identifies. */
   readonly user?: User
   readonly certificate?: string
 }
 
-/** Tokens that the cluster itself gave out are known to its API server. */
+/** No static tokens. The API server still accepts the tokens that it issued. */
 const NO_TOKENS: Tokens = () => undefined
 
 type Served = readonly [World, HttpResponse]
@@ -47,13 +47,13 @@ type Headers = HttpResponse['headers']
 const listed = (headers: Headers): readonly (readonly [name: string, value: string])[] =>
   Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, String(text)] as const))
 
-/** A server that speaks TLS was asked without it. */
+/** The response to plain HTTP on a TLS port. */
 export const NOT_SECURE = { code: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
 const NO_WATCH = { code: 501, body: 'kubefold does not model watches from inside a container: poll instead\n' }
 
 /**
- * What the server would answer to a GET, or the provider of the machines: for those controllers that go by what nobody stores. Undefined where
- * there is nobody to ask.
+ * Serves a GET from the API server or the cloud provider, for controllers that depend on data outside the store.
+ * Returns undefined if there is no cloud provider.
  */
 export const answering =
   (world: World, user: User) =>
@@ -62,7 +62,7 @@ export const answering =
       ? world.cloud && readCloud(world.cloud, path.slice(CLOUD_API.length))
       : serve(world, { request: { method: 'GET', path, headers: {}, body: '' }, user })[1]
 
-/** As `serve`, and the server also asks others: Pods to which it passes requests on, webhooks. Whoever is asked may change by it. */
+/** Like `serve`, but the API server can also call webhooks and proxy to Pods, which can change their state. */
 function serveWithOthers(world: World, asked: Asked): Served {
   const desk = { world }
   const call: AtServer['call'] = (service, question) =>
@@ -71,7 +71,9 @@ function serveWithOthers(world: World, asked: Asked): Served {
   return [desk.world.server === world.server ? withServer(desk.world, after.server) : desk.world, response]
 }
 
-/** A program in a Pod asks, or curl on somebody's computer. What it changes is announced with the fact in which it asked. */
+/**
+ * Serves a request from a program in a Pod or from curl. Its writes are dispatched to watchers with the current fact.
+ */
 export function answerProgram(
   world: World,
   asked: ProgramRequest,
@@ -101,7 +103,7 @@ export function answerProgram(
 
 export const onHttpFact = (world: World, fact: HttpFact): World => serve(world, fact)[0]
 
-/** What `reduce` makes of the fact, and the answer beside it; the same world when nothing was written. */
+/** Reduces the fact and also returns the response. The world is unchanged if nothing was written. */
 export function answerHttp(world: World, fact: HttpFact, call?: AtServer['call']): Served {
   const [after, response] = serve(world, fact, call)
   return after === world ? [world, response] : [announce(world, { ...after, happened: world.happened + 1 }), response]

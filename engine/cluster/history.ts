@@ -1,7 +1,7 @@
 /**
- * A world with its past: what was done to it and when, and old worlds to go back to. Undo, scrubbing, branching and sharing are one feature,
- * because the same preset, the same seed and the same deeds give the same world. Old worlds share nearly everything with the new
- * one, so keeping a few hundred costs little; what lies between two of them is replayed.
+ * A world with its history of user actions and checkpoints, for undo, scrubbing, branching and sharing. The same
+ * preset, seed and actions always give the same world. Checkpoints share most of their structure, so a few hundred are
+ * cheap; states between them are replayed.
  */
 
 import {
@@ -19,7 +19,7 @@ import type { Fact } from './fact.ts'
 import { act, run } from './run.ts'
 import type { World } from './world.ts'
 
-/** Something that was done to the world from outside, and how many facts had happened before it. */
+/** An external action, with the number of facts that preceded it. */
 export interface Deed {
   readonly at: Millis
   readonly happened: number
@@ -28,11 +28,11 @@ export interface Deed {
 
 export interface History {
   readonly world: World
-  /** Where it began: enough to build the same world again. */
+  /** The preset and seed rebuild the initial world. */
   readonly preset: string
   readonly seed: number
   readonly deeds: readonly Deed[]
-  /** Old worlds by their instant. */
+  /** Checkpoints, by time. */
   readonly kept: Sorted<World, Millis>
 }
 
@@ -47,7 +47,7 @@ export const beginHistory = (preset: string, seed: number, world: World): Histor
 const MOST_KEPT = 600
 const KEEP_EVERY: Millis = 250
 
-/** Keeps the world now and then; when there are too many, every second one goes. */
+/** Adds a checkpoint at intervals. Drops every second one when there are too many. */
 function keep(history: History): History {
   const { world, kept } = history
   if (world.now < (lastKey(kept) ?? 0) + KEEP_EVERY) return history
@@ -61,17 +61,17 @@ function thinned(kept: Sorted<World, Millis>): Sorted<World, Millis> {
     .reduce((rest, instant) => deleteSorted(rest, instant), kept)
 }
 
-/** Lets time pass until `until`, at most so many facts. */
+/** Advances the simulation to `until`, running at most `facts` facts. */
 export const passTime = (history: History, until: Millis, facts?: number): History =>
   keep({ ...history, world: run(history.world, until, facts) })
 
-/** The history with something that was done to its last world, and the world that came of it. */
+/** Records an action and the world that resulted from it. */
 export const withDeed = (history: History, fact: Fact, after: World): History => {
   const { now, happened } = history.world
   return keep({ ...history, world: after, deeds: [...history.deeds, { at: now, happened, fact }] })
 }
 
-/** Does something to the world now. */
+/** Applies an action now. */
 export const doNow = (history: History, fact: Fact): History => withDeed(history, fact, act(history.world, fact))
 
 function latestKept(kept: Sorted<World, Millis>, instant: Millis): World {
@@ -80,7 +80,7 @@ function latestKept(kept: Sorted<World, Millis>, instant: Millis): World {
   return getSorted(kept, found)!
 }
 
-/** Replays deeds on a world up to an instant. */
+/** Replays actions up to `until`. */
 function replay(world: World, deeds: readonly Deed[], until: Millis): World {
   for (const deed of deeds) {
     if (deed.at > until || deed.happened < world.happened) continue
@@ -90,11 +90,11 @@ function replay(world: World, deeds: readonly Deed[], until: Millis): World {
   return run(world, until)
 }
 
-/** The world as it was at an instant of its past, without changing the history: for looking. */
+/** The world at a past time. Does not change the history. */
 export const worldAt = (history: History, instant: Millis): World =>
   instant >= history.world.now ? history.world : replay(latestKept(history.kept, instant), history.deeds, instant)
 
-/** Goes back to an instant and forgets what came after: for branching off. */
+/** Rewinds to a past time and discards everything after it. */
 export function branchAt(history: History, instant: Millis): History {
   if (instant >= history.world.now) return history
   const world = worldAt(history, instant)
@@ -103,10 +103,10 @@ export function branchAt(history: History, instant: Millis): History {
   return { ...history, world, kept, deeds: history.deeds.filter((deed) => deed.happened < world.happened) }
 }
 
-/** The earliest instant one can go back to. */
+/** The time of the earliest checkpoint. */
 export const beginningOf = (history: History): Millis => firstSorted(history.kept)![0]
 
-/** What a link carries: how to build the same world again. */
+/** The contents of a share link. `deeds` holds the user actions. */
 export interface Shared {
   /** Version 2 added the facts `machine/added` and `images/configured`. A version 1 record is valid as it is. */
   readonly version: 2
@@ -124,10 +124,10 @@ export const sharedFrom = ({ preset, seed, world, deeds }: History): Shared => (
   deeds,
 })
 
-/** Why a record cannot be replayed: a part is missing, another version made it, or it does not say what was done. */
+/** Why a record cannot be replayed: it is truncated, from another version, or malformed. */
 export type Unreadable = 'cut' | 'other-version' | 'edited'
 
-/** A record that says that somebody played longer would be replayed for ever. */
+/** Limits the duration of a record, so that a replay always ends. */
 const LONGEST: Millis = hours(24 * 30)
 
 const isInstant = (value: unknown): value is Millis => typeof value === 'number' && value >= 0 && value <= LONGEST
@@ -137,7 +137,7 @@ const isDeed = (value: unknown): value is Deed => {
   return isInstant(at) && typeof happened === 'number' && typeof fact?.type === 'string'
 }
 
-/** Reads what a link or a tab has kept, or says why it cannot. */
+/** Parses a record from a share link or browser storage. */
 export function readShared(text: string): Shared | Unreadable {
   let value: Partial<Shared>
   try {

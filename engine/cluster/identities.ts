@@ -1,4 +1,4 @@
-/** Who speaks at the terminals: tokens that were given out beside the cluster, as the files of kubeadm do. */
+/** The administrator's identity and static token, which stand in for kubeadm's admin.conf. */
 import type { Tokens } from '../apiserver/http/serve-http.ts'
 import type { User } from '../apiserver/request.ts'
 

@@ -1,11 +1,9 @@
 /**
- * The internet as somebody at the terminal meets it: addresses of manifests, which every guide is full of. They can only be fetched by
- * whoever runs the engine, and lends a way to them.
+ * Internet access from the terminal, mainly for manifest URLs. The host application provides the fetcher.
+ * An asynchronous fetcher throws while it waits. The response then becomes a fact and the command runs again, so a
+ * replay needs no network.
  *
- * A way that takes time throws meanwhile, like a part that is missing: the page becomes a fact, and what was typed happens again. So a world
- * that is built anew from what was done to it needs no internet.
- *
- * Left out: requests other than GET, what is not text. Pods find only what the engine brings along.
+ * Left out: methods other than GET, and binary content. Pods can reach only the URLs bundled with the engine.
  */
 import type { FetchFailure } from '../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
@@ -21,7 +19,7 @@ export function lendInternet(way: (address: string) => Page): void {
   lent.way = way
 }
 
-/** A page that was fetched is read once: the next time it may be another. */
+/** A fetched response is used once, because the next fetch may differ. */
 export function pageAt(desk: { world: World }, address: string): Page {
   const { [address]: page, ...others } = desk.world.pages ?? {}
   if (!page) return lent.way(address)
@@ -34,11 +32,11 @@ export const withPage = (world: World, address: string, page: Page): World => ({
   pages: { ...world.pages, [address]: page },
 })
 
-/** Names of the cluster, and those that are kept for examples, are asked of nobody. */
+/** Whether a host is public. Cluster domains and reserved example domains are never fetched. */
 export const isOfInternet = (host: string): boolean =>
   /\.[a-z]{2,}$/i.test(host) && !/\.(?:svc|local|internal|localhost|test|example|invalid)$/i.test(host)
 
-/** `https://k8s.io/examples/pods/simple-pod.yaml` */
+/** Builds a URL such as `https://k8s.io/examples/pods/simple-pod.yaml`. */
 export function addressOf(host: string, port: number, { isSecure, path }: HttpRequest): string {
   const usual = port === (isSecure ? 443 : 80)
   return `http${isSecure ? 's' : ''}://${host}${usual ? '' : `:${port}`}${path}`

@@ -1,6 +1,6 @@
 /**
- * Where disks are kept that no machine has: copies that somebody asked for, until they are mounted for the first time, and snapshots for as long as
- * they are wanted. What is on them lies where a machine would have it, so that it is found like on another machine.
+ * Stores disks that are not on any machine: snapshots, and clones until their first mount. They use the same paths as
+ * on a machine, so the same lookup finds them.
  */
 
 import { type DiskWork, directoryOf } from '../controllers/csi/disks.ts'
@@ -9,7 +9,7 @@ import { deleteSorted, setSorted, visitSorted } from '../std/sorted.ts'
 import { filesElsewhere } from './asking-servers.ts'
 import type { World } from './world.ts'
 
-/** With it a machine knows that it has the disk. */
+/** The marker file that shows a machine has the disk. */
 const dataOf = (directory: string): string => `${directory}/vol_data.json`
 
 function without(disks: Files, directory: string): Files {
@@ -18,7 +18,7 @@ function without(disks: Files, directory: string): Files {
   return left
 }
 
-/** The disk as it is at this moment, wherever it is. */
+/** Copies the disk's current contents from wherever it is. */
 function copied(world: World, from: string, directory: string, disks: Files): Files {
   let files = setSorted(disks, dataOf(directory), textFile('{}', 0o644, world.now))
   visitSorted(

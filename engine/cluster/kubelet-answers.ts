@@ -1,8 +1,8 @@
 /**
- * Questions that the API server passes on to a kubelet: they are answered by the machine of the same world, and errors read as they do
- * when a real kubelet cannot be reached.
+ * Serves the container log requests that the API server forwards to a kubelet, with upstream's errors for an
+ * unreachable kubelet.
  *
- * Left out: `kubectl logs` of a container's output that the kubelet has rotated away.
+ * Left out: `kubectl logs` of output that the kubelet has rotated away.
  */
 
 import type { Status } from '../api/status.ts'
@@ -17,7 +17,7 @@ import { getSorted, hasSorted } from '../std/sorted.ts'
 import { instantOf } from '../std/time.ts'
 import type { World } from './world.ts'
 
-/** Why nobody answers at that node; undefined when somebody does. */
+/** The error for an unreachable kubelet; undefined if it is reachable. */
 export function unreachable(world: World, question: KubeletQuestion): Status | undefined {
   const { node } = question
   const machine = getSorted(world.machines, node)
@@ -55,14 +55,13 @@ export function logOptions({ parameters }: KubeletQuestion, world: World): LogOp
   }
 }
 
-/** Nothing more will come of this log: its container does not run. */
+/** Whether the log is complete because its container is not running. */
 export function isLogAtEnd(world: World, question: KubeletQuestion): boolean {
   const record = recordIn(getSorted(world.machines, question.node)!, uidOf(world, question))
   const latest = record && latestContainer(record.runtime, question.container)
   return latest?.state !== 'running' || isOn(question.parameters.previous)
 }
 
-/** The text of a log, or why there is none. */
 export function logText(world: World, question: KubeletQuestion, options: LogOptions): string | Status {
   const silent = unreachable(world, question)
   if (silent) return silent

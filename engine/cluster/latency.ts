@@ -1,17 +1,16 @@
 /**
- * How long things take on the way between a client and the API server, in milliseconds. On a real cluster they are a few
- * milliseconds, and nobody may depend on more than that they are above zero; a little chance keeps clients
- * from marching in step.
+ * Latency between a client and the API server, in milliseconds. Code may rely only on it being above zero. Jitter keeps
+ * clients from running in lockstep.
  */
 import type { At } from '../std/at.ts'
 import { type Millis, seconds } from '../std/time.ts'
 
-/** From a write until a watcher hears of it. Everything written meanwhile comes with the same delivery. */
+/** From a write to its watch event. Writes in between are batched into the same delivery. */
 export const deliveryLatency = (at: At, client: string): Millis =>
   1 + Math.floor(at.draw('delivery', client, at.now) * 3)
 
-/** kube-proxy rewrites the rules of its machine once a second at most. Until then they send people to Pods that are gone. */
+/** kube-proxy's `minSyncPeriod`. Until the next sync, its rules can still route to deleted Pods. */
 export const PROXIES_REST: Millis = seconds(1)
 
-/** From a decision until its request is answered. */
+/** From sending a request to receiving its response. */
 export const requestLatency = (at: At, client: string): Millis => 1 + Math.floor(at.draw('request', client, at.now) * 3)

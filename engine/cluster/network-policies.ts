@@ -1,9 +1,9 @@
 /**
- * Who makes NetworkPolicies count. Neither the API server nor Flannel does: it takes an agent on each node, which has the kernel ask it about
- * the first packet of every connection of the Pods there that a policy selects. Where it does not run, packets pass.
+ * NetworkPolicy enforcement. Flannel does not enforce policies; an agent on each node evaluates the first packet of
+ * every connection of a selected Pod. Without the agent, all traffic is allowed.
  *
- * Upstream: sigs.k8s.io/kube-network-policies (pkg/dataplane): nftables with a queue to a program
- * Left out: the moments until the agent has heard of a change; connections that stand already are never judged again.
+ * Upstream: sigs.k8s.io/kube-network-policies (pkg/dataplane): nftables with an NFQUEUE
+ * Left out: the agent's watch latency. Established connections are never re-evaluated.
  */
 
 import type { NetworkPolicy, Pod } from '../api/types.generated.ts'
@@ -22,7 +22,7 @@ const POLICIES = 'networkpolicies.networking.k8s.io'
 
 const AGENT = 'kube-network-policies'
 
-/** Whether the agent runs on a machine: a Pod on its own network, like all that look after a node. */
+/** Whether the agent runs on a machine, in a hostNetwork Pod. */
 function isEnforcing(machine: Machine): boolean {
   if (machine.isStandIn) return true
   let found = false
@@ -36,12 +36,11 @@ function isEnforcing(machine: Machine): boolean {
   return found
 }
 
-/** A Pod, and on which machine it is. */
 interface Placed extends PolicedPod {
   readonly node: string
 }
 
-/** The Pod that has an address of its own. `near` is any machine that knows the others' ranges. */
+/** The Pod with this Pod IP. `near` is any machine that knows the other nodes' Pod CIDRs. */
 function podWith(world: World, near: string, address: string, network: Machines['network']): Placed | undefined {
   const around = network(near)
   const node = (around && leaseFor(around, address)?.node) ?? near
@@ -61,7 +60,7 @@ function podWith(world: World, near: string, address: string, network: Machines[
   }
 }
 
-/** The addresses whose connections the agent of a machine is asked about; undefined where it does not run. */
+/** The IPs of the Pods on a node that a policy selects; undefined if the agent does not run there. */
 export function policedOn(world: World, node: string): readonly string[] | undefined {
   const machine = getSorted(world.machines, node)!
   if (!isEnforcing(machine)) return undefined
@@ -79,7 +78,7 @@ const nobody = (node: string, { pod, policies }: PolicedPod): Judgement => {
   }
 }
 
-/** What the agents make of a connection that is being opened. Only those say something that have one of the two Pods on their machine. */
+/** Evaluates a new connection. Only the agents on the source and destination nodes take part. */
 export function judging(world: World, network: Machines['network']): NonNullable<Machines['judge']> {
   return (node, hook, packet) => {
     const source = podWith(world, node, packet.source, network)

@@ -1,9 +1,8 @@
 /**
- * The network of the whole world, as a trace asks about it: each machine's interfaces and routes, the rules that its kube-proxy
- * would have written from what it has seen, who listens where, which links are cut. And what stands on it: names are
- * asked of CoreDNS, requests reach the program behind an address.
+ * The cluster network for packet traces: each machine's interfaces, routes, kube-proxy rules, listeners and cut links.
+ * DNS resolution and connections to servers build on it.
  *
- * Left out: the end of session affinity after a while. A port is open for TCP and UDP alike.
+ * Left out: session affinity timeouts. An open port accepts both TCP and UDP.
  */
 
 import type { Pod, ServiceCIDR } from '../api/types.generated.ts'
@@ -41,7 +40,7 @@ import { atOf, cohortOf, linkName, machineOf, storeOf, type World } from './worl
 
 const NAMES = new WeakMap<object, ReadonlyMap<string, string>>()
 
-/** Machines by their own address. */
+/** Machine names by node IP. */
 function namesByAddress(machines: Sorted<Machine>): ReadonlyMap<string, string> {
   const known = NAMES.get(machines)
   if (known) return known
@@ -51,14 +50,14 @@ function namesByAddress(machines: Sorted<Machine>): ReadonlyMap<string, string> 
   return names
 }
 
-/** A machine's network with the other machines' ranges, as far as its flanneld has heard of them. */
+/** A machine's network, with routes to the Pod CIDRs that its flanneld knows. */
 function networkOf(world: World, name: string): MachineNetwork | undefined {
   const machine = getSorted(world.machines, name)
   if (!machine || hasSorted(world.faults.down, name)) return undefined
   return flannelSees(machine.network, leasesOf(collectionOf(cohortOf(world, 'kube-proxies').seen, 'nodes').objects))
 }
 
-/** The Pod that uses its machine's own network and serves this port there. */
+/** The hostNetwork Pod that listens on this port. */
 function serverOnHost(machine: Machine, port: number): string | undefined {
   let found: string | undefined
   visitSorted(machine.pods, ({ pod }, uid) => {
@@ -70,7 +69,7 @@ function serverOnHost(machine: Machine, port: number): string | undefined {
 
 export const isApiServer = (address: string, port: number): boolean => address === SERVER_HOST && port === SERVER_PORT
 
-/** Which Pod's program one meets at a port of a place, or which of the machine's own. */
+/** The Pod or host daemon that listens on a port. */
 function serverAt(world: World, place: Place, address: string, port: number): string | undefined {
   const machine = place.of === 'outside' ? undefined : getSorted(world.machines, place.node)
   if (!machine || place.of === 'outside') return undefined
@@ -78,7 +77,7 @@ function serverAt(world: World, place: Place, address: string, port: number): st
   return isServing(machine, place.uid, port) ? place.uid : undefined
 }
 
-/** A Pod has a network of its own, or shares its machine's. */
+/** A Pod's network namespace: its own, or the host's. */
 export function placeOfPod(world: World, { machine, pod }: { readonly machine: string; readonly pod: string }): Place {
   if (pod === HOST) return { of: 'machine', node: machine }
   const kept = getSorted(getSorted(world.machines, machine)!.pods, pod)
@@ -90,7 +89,7 @@ const RANGES = 'servicecidrs.networking.k8s.io'
 const hasPolicies = (world: World): boolean =>
   (getSorted(storeOf(world).collections, 'networkpolicies.networking.k8s.io')?.objects.size ?? 0) > 0
 
-/** Which kube-proxy works on a machine, how, and from what it has seen. Only one mode wants to know from where Services have their addresses. */
+/** kube-proxy's mode and cached view on a machine. Only nftables mode needs the Service CIDRs. */
 export function proxyingOn(world: World, name: string): Proxying {
   const machine = machineOf(world, name)
   const choice = choiceOn(machine)
@@ -101,7 +100,7 @@ export function proxyingOn(world: World, name: string): Proxying {
   return { ...choice, view, node: serviceCidrs ? { ...node, serviceCidrs } : node }
 }
 
-/** What a trace may ask of this world. */
+/** The network interface that packet traces use. */
 export function machinesOf(world: World): Machines {
   const network = (name: string) => networkOf(world, name)
   return {
@@ -121,7 +120,7 @@ export function machinesOf(world: World): Machines {
   }
 }
 
-/** What the kernel of a machine has been told by kube-proxy, the kubelet, Flannel and the agent for policies. */
+/** The kernel rules installed by kube-proxy, the kubelet, Flannel and the NetworkPolicy agent. */
 export function rulesOf(world: World, name: string): KernelRules {
   const proxy = proxyingOn(world, name)
   const shown = iptablesShown(proxy.mode, proxy.view, proxy.node)
@@ -133,16 +132,16 @@ type WithData = { readonly data?: Readonly<Record<string, string>> }
 
 const DEFAULT_COREFILE = '.:53 {\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n}\n'
 
-/** Whoever is asked for those of the internet would have to ask further, and there is nobody. */
+/** Public names get SERVFAIL, because there is no upstream resolver. */
 const PUBLIC_NAME = /\.(?:com|org|net|info|edu|gov|dev|app|cloud|[a-z]{2})\.?$/i
 
-/** The resolver of the machines. It knows nothing of the cluster. */
+/** The nodes' resolver, which does not know cluster names. */
 const askElsewhere = ({ name }: Query): Answer =>
   PUBLIC_NAME.test(name) ? NO_ANSWER : { ...NO_ANSWER, rcode: 'NXDOMAIN', flags: ['qr', 'rd', 'ra'] }
 
 const isElsewhere = (nameserver: string): boolean => nameserver === WIRE.gateway || nameserver === '/etc/resolv.conf'
 
-/** What CoreDNS answers from what it has seen and how it is configured. */
+/** CoreDNS's response, from its cache of the cluster and its Corefile. */
 function dnsAnswer(world: World, query: Query): Answer {
   const { seen } = cohortOf(world, 'coredns')
   const map = getObject(seen, 'configmaps', 'kube-system/coredns') as WithData | undefined
@@ -151,7 +150,7 @@ function dnsAnswer(world: World, query: Query): Answer {
   return resolve({ view: dnsViewOf(seen), corefile, upstream, draw: atOf(world).draw }, query)
 }
 
-/** A question to the name server at an address; undefined when nobody answers. */
+/** Sends a DNS query to a nameserver; undefined if there is no response. */
 export function askName(world: World, from: Place, nameserver: string, query: Query): Answer | undefined {
   if (isElsewhere(nameserver)) return askElsewhere(query)
   const attempt = `${query.name} ${query.type} ${world.happened}`
@@ -163,25 +162,25 @@ const IPV4 = /^\d+\.\d+\.\d+\.\d+$/
 
 export const isAddress = (host: string): boolean => IPV4.test(host)
 
-/** A name server that does not answer is asked twice, for five seconds each. */
+/** The resolver tries twice, for five seconds each. */
 const RESOLVING_GIVES_UP: Millis = seconds(10)
 
-/** The kernel asks for a connection seven times, ever more slowly. */
+/** The kernel sends seven SYNs with exponential backoff. */
 const CONNECTING_GIVES_UP: Millis = seconds(131)
 
 type Found = { readonly address: string } | FetchFailure
 
-/** What /etc/hosts says comes before every name server. */
+/** /etc/hosts takes precedence over DNS. */
 function addressInHosts(hosts: string, name: string): string | undefined {
   if (!hosts.includes(name)) return undefined
   const lines = hosts.split('\n').map((line) => line.split(/\s+/))
   return lines.find(([address = '', ...names]) => IPV4.test(address) && names.includes(name))?.[0]
 }
 
-/** Who logs in to a machine for the first time asks for names before anything is recorded of that. */
+/** Stands in for the host session during the first login, which resolves names before the session is recorded. */
 const NEWCOMER = { pod: { metadata: { name: '' }, spec: { hostNetwork: true } } as Pod, status: { podIP: '' } }
 
-/** The address behind a name, as a program in a Pod finds it. */
+/** Resolves a host name as a program in a Pod does. */
 export function findAddress(
   world: World,
   from: { readonly machine: string; readonly pod: string },
@@ -208,7 +207,7 @@ export function findAddress(
   return { error: 'no-such-host', after: silent ? RESOLVING_GIVES_UP : 0 }
 }
 
-/** What comes back when a program in a Pod knocks at a name or an address, without a server that has to listen. */
+/** Sends a ping or traceroute probe from a Pod. No server has to listen. */
 export function echoFrom(
   world: World,
   from: { readonly machine: string; readonly pod: string },
@@ -228,14 +227,14 @@ const ERRORS: Readonly<Record<string, FetchFailure['error']>> = {
   unreachable: 'unreachable',
 }
 
-/** What a program sees of a connection that did not come about. */
+/** The error that a program sees for a failed connection. */
 export const failureOf = ({ verdict, errorAfterMillis }: Connection, address: string): FetchFailure => ({
   error: ERRORS[verdict.outcome] ?? 'timeout',
   address,
   after: Math.min(errorAfterMillis, CONNECTING_GIVES_UP),
 })
 
-/** A server that a connection has reached: from where it seems to come, and to where. */
+/** The server that a connection reached, with the addresses that it sees. */
 export interface Reached {
   readonly machine: string
   readonly pod: string
@@ -253,7 +252,7 @@ export const arrivedAt = ({ remote, local }: Reached, request: HttpRequest): Htt
 })
 
 interface Named {
-  /** What the name that was asked for stood for. */
+  /** The resolved IP address. */
   readonly address: string
 }
 
@@ -268,7 +267,7 @@ export function reachedServer(world: World, { reached, verdict }: Connection): R
   return { machine: reached.place.node, pod, port, remote, local }
 }
 
-/** Where a request from a Pod ends up: at a server, or in a failure that the program sees. */
+/** Routes a connection from a Pod to a server, or returns the error that the program sees. */
 export function destinationOf(
   world: World,
   from: { readonly machine: string; readonly pod: string },

@@ -1,8 +1,8 @@
 /**
- * The cluster as one reaches it from outside, from the learner's own computer: node addresses and the ports they open, balancers of a
- * cloud, and nothing else. Names of Services and their addresses mean nothing out here, which is why NodePort, port-forward and Ingress exist.
+ * Access to the cluster from the user's computer, which reaches only node IPs and load balancers. Service names and
+ * ClusterIPs do not work from here; use a NodePort, port-forward or an Ingress.
  *
- * Left out: the words of GNU's wget where they are not busybox's.
+ * Left out: GNU wget's messages where they differ from BusyBox's.
  */
 
 import { bindNslookup } from '../images/bind-nslookup.ts'
@@ -31,17 +31,17 @@ const ADDRESS = '172.18.0.1'
 
 interface Desk {
   world: World
-  /** How many connections were opened with the same line: each may lead to another Pod. */
+  /** The number of connections that this command line has opened; each can reach a different Pod. */
   dialled?: number
 }
 
-/** What the engine brings along needs no internet. */
+/** URLs bundled with the engine need no internet access. */
 function webPage(desk: Desk, address: string): Page {
   const published = publishedAt(address)
   return published === undefined ? pageAt(desk, address) : { code: 200, body: published }
 }
 
-/** A request over the wire between this computer and the nodes. */
+/** Sends an HTTP request from the user's computer. */
 export function fetchFrom(desk: Desk, host: string, port: number, request: HttpRequest): HttpResponse | FetchFailure {
   if (host === 'localhost' || host.startsWith('127.')) {
     const [after, answer] = throughLocalPort(desk.world, port, request)
@@ -65,7 +65,7 @@ export function fetchFrom(desk: Desk, host: string, port: number, request: HttpR
   return answer
 }
 
-/** This computer knows the nodes by their names, as well. */
+/** The user's computer resolves node names. */
 const addressNamed = ({ machines }: World, name: string): string => getSorted(machines, name)?.identity.address ?? name
 
 const knock = (world: World, name: string): Echo | FetchFailure =>
@@ -78,7 +78,7 @@ const knock = (world: World, name: string): Echo | FetchFailure =>
 
 const UNKNOWN: Answer = { rcode: 'NXDOMAIN', flags: [], answer: [], authority: [], additional: [] }
 
-/** The name server out here has never heard of the cluster; the cluster's own is not reached. */
+/** The external resolver does not know cluster names, and the cluster DNS is unreachable. */
 const names = {
   files: () => ({ read: () => `nameserver ${ADDRESS}\n` }),
   ask: (nameserver: string) => (nameserver === ADDRESS ? UNKNOWN : undefined),

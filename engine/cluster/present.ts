@@ -1,9 +1,8 @@
 /**
- * What nobody writes down because it can be worked out: signs of life. Objects that people read show when a machine was last heard of,
- * at the cost of computing it for those that are looked at.
+ * Computes Node heartbeats and Lease renewals when the object is read, instead of writing them periodically.
  *
- * Upstream: pkg/kubelet/nodelease, which writes this every ten seconds
- * Left out: watches tell of what was written, so a Lease's renewals show when it is read again.
+ * Upstream: pkg/kubelet/nodelease, which writes the Lease every ten seconds
+ * Left out: watch events for renewals; they are visible only on the next read.
  */
 
 import type { KubeObject } from '../api/object.ts'
@@ -19,14 +18,14 @@ const controlPlane = part<typeof import('./control-plane/index.ts')>('control-pl
 
 const NODE_LEASES = 'kube-node-lease'
 
-/** What the world lends its API server, whoever asks it. */
+/** The hooks through which the API server accesses the rest of the world. */
 export const lentBy = (world: World): Pick<AtServer, 'present' | 'behind' | 'runs'> => ({
   present: presentIn(world),
   runs: (program) => isRunning(world, program),
   behind: (question) => answerInstead(world, question),
 })
 
-/** On any machine, where the control plane runs on machines. */
+/** With a control plane on machines, one running instance is sufficient. */
 const isRunning = ({ controlPlane: plane, faults }: World, program: string): boolean =>
   plane ? sortedValues(plane.running).some((running) => program in running) : !hasSorted(faults.down, program)
 

@@ -1,6 +1,6 @@
 /**
- * The provider of the machines in the world: the cluster's controllers write to its API, and people and accidents touch what it has rented out. A
- * machine that is stopped there loses its power here.
+ * The simulated cloud provider. Controllers write to its API, and users and faults create, stop and delete its
+ * instances. Stopping an instance powers off its machine.
  */
 
 import { failure, type Status } from '../api/status.ts'
@@ -21,7 +21,7 @@ import { keepDisk } from './kept-disks.ts'
 import { nodes } from './presets/cluster.ts'
 import { atOf, type World } from './world.ts'
 
-/** A machine of a cloud does not know where it is: its node begins with a taint, until somebody has asked the provider. */
+/** A cloud node registers with the `uninitialized` taint, which the cloud-controller-manager removes. */
 export const inCloud = (machine: MachineSpecification): MachineSpecification => ({
   ...machine,
   taints: [...(machine.taints ?? []), { key: UNINITIALIZED, value: 'true', effect: 'NoSchedule' }],
@@ -41,8 +41,6 @@ export function askProvider(world: World, ask: Ask): readonly [World, Response] 
   return [world, { code: 503, body: failure(503, 'ServiceUnavailable', cloud.failure) }]
 }
 
-// ---- machines ----
-
 const STARTING = seconds(20)
 
 function rent(world: World, cloud: Cloud): World {
@@ -60,7 +58,7 @@ function rent(world: World, cloud: Cloud): World {
   return later(added, STARTING, { type: 'kubelet/started', machine: name })
 }
 
-/** Who looks after silent nodes looks again, whatever it saw before. */
+/** Requeues the node in the cloud node lifecycle controller. */
 const noticed = (world: World, machine: string): World =>
   later(world, 0, { type: 'key/due', client: 'cloud-controller-manager', key: `${missing.name} ${machine}` })
 
@@ -83,7 +81,7 @@ function giveBack(world: World, cloud: Cloud, name: string): World {
   return noticed({ ...gone, cloud: { ...cloud, machines: deleteSorted(cloud.machines, name) } }, name)
 }
 
-/** Nothing happens in a cluster without a cloud, or to a machine that nobody has rented. */
+/** Does nothing without a cloud provider or for an unknown instance. */
 export function touch(world: World, deed: CloudDeed): World {
   const { cloud } = world
   if (!cloud) return world

@@ -1,4 +1,4 @@
-/** Requests that the API server makes itself: those that it passes on to a web server in a Pod, and its questions to webhooks at an address. */
+/** Outbound requests from the API server: proxying to Pods, and calling webhooks by URL. */
 import { failure, type Status } from '../api/status.ts'
 import type { WebhookQuestion } from '../apiserver/admission/policies/webhooks.ts'
 import type { ProxiedRequest, ProxyAnswer, ProxyQuestion } from '../apiserver/subresources/proxy.ts'
@@ -49,13 +49,14 @@ export function passOn(world: World, question: ProxyQuestion): readonly [World, 
   return [after, isFetchFailure(answer) ? notReached(address, answer.error) : answerOf(answer)]
 }
 
-// ---- webhooks ----
-
 type WebhookAnswer = ProxyAnswer | { readonly problem: string }
 
 const URL = /^https:\/\/([^:/]+)(?::(\d+))?(.*)$/
 
-/** Addresses are found as on the nodes, beside which the API server stands; undefined for names, which mean nothing there. */
+/**
+ * Calls a webhook by IP address, through a node's network. Returns undefined for host names, which do not resolve
+ * there.
+ */
 function askWebhook(world: World, { url, body }: WebhookQuestion): readonly [World, WebhookAnswer | undefined] {
   const [, host = '', port = '443', path = ''] = URL.exec(url) ?? []
   const node = sortedKeys(world.machines).find((name) => !hasSorted(world.faults.down, name))
@@ -75,7 +76,7 @@ function askWebhook(world: World, { url, body }: WebhookQuestion): readonly [Wor
   return [after, isFetchFailure(answer) ? { problem: problemOf(answer.error) } : answerOf(answer)]
 }
 
-/** Whoever is asked may change by it. */
+/** Performs a proxy or webhook call, which can change the state of the called Pod. */
 export function askOthers(desk: { world: World }, service: 'proxy' | 'webhook', question: unknown): unknown {
   const [world, answer] =
     service === 'proxy'

@@ -1,6 +1,6 @@
 /**
- * The one function: a world and something that happened to it, and the next world. Everything else is called from here. What was
- * written meanwhile is announced to those who watch, in one place, for every fact alike.
+ * The simulation's reducer: takes a world and a fact and returns the next world. After every fact, it dispatches watch
+ * events for the writes that the fact caused.
  */
 
 import { part } from '../std/part.ts'

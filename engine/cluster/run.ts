@@ -1,6 +1,6 @@
 /**
- * The loop: take the earliest fact off the agenda, let it happen, repeat. How far one goes at a time makes no difference to where
- * one gets: a page takes slices of a few milliseconds, a test runs to the end.
+ * The event loop: takes the earliest fact from the agenda and reduces it. The result does not depend on how a run is
+ * sliced, so the browser can run a few milliseconds at a time.
  */
 import { nextDue, takeNext } from '../std/agenda.ts'
 import type { Millis } from '../std/time.ts'
@@ -8,7 +8,7 @@ import type { Fact } from './fact.ts'
 import { reduce } from './reduce.ts'
 import type { World } from './world.ts'
 
-/** Lets the next fact on the agenda happen, and tells which it was; undefined when there is none. */
+/** Runs the next fact and returns it with the new world; undefined if the agenda is empty. */
 export function stepTold(world: World): readonly [World, Fact] | undefined {
   const next = takeNext(world.agenda)
   if (!next) return undefined
@@ -16,15 +16,18 @@ export function stepTold(world: World): readonly [World, Fact] | undefined {
   return [reduce({ ...world, now: Math.max(world.now, due), agenda: rest }, item), item]
 }
 
-/** The same world when there is nothing on the agenda. */
+/** Runs the next fact, if there is one. */
 export const step = (world: World): World => stepTold(world)?.[0] ?? world
 
 export const nextFact = (world: World): Fact | undefined => takeNext(world.agenda)?.item
 
-/** Something happens now that was on nobody's agenda: a line is typed, a fault strikes. */
+/** Applies an external fact now, such as a typed line or an injected fault. */
 export const act = (world: World, fact: Fact): World => reduce(world, fact)
 
-/** Everything that is due up to and including `until`, at most `facts` of it. The clock ends at `until` when all of it happened. */
+/**
+ * Runs the facts due up to and including `until`, at most `facts` of them. If all of them ran, the clock ends at
+ * `until`.
+ */
 export function run(world: World, until: Millis, facts = Number.POSITIVE_INFINITY): World {
   let left = facts
   for (let due = nextDue(world.agenda); due !== undefined && due <= until; due = nextDue(world.agenda)) {
@@ -34,7 +37,7 @@ export function run(world: World, until: Millis, facts = Number.POSITIVE_INFINIT
   return world.now < until ? { ...world, now: until } : world
 }
 
-/** Until `done` holds, or until `limit`. Looks after each fact. */
+/** Runs until `done` returns true or the clock reaches `limit`. Checks after every fact. */
 export function runUntil(world: World, done: (world: World) => boolean, limit: Millis): World {
   while (!done(world)) {
     const due = nextDue(world.agenda)
@@ -45,8 +48,8 @@ export function runUntil(world: World, done: (world: World) => boolean, limit: M
 }
 
 /**
- * Until nothing is written for `silence` milliseconds, or until `limit`. What is far ahead on the agenda (a back-off, a lease that
- * may expire) does not count as unrest.
+ * Runs until there has been no write for `silence` milliseconds, or until `limit`. Distant timers, such as a backoff or
+ * a Lease expiry, do not count as activity.
  */
 export function settle(world: World, limit: Millis, silence: Millis = 10_000): World {
   let revision = world.server.store.revision

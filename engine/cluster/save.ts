@@ -18,7 +18,7 @@ const MIGRATIONS: ReadonlyMap<string, (world: World) => World> = new Map([
 interface Saved {
   readonly format: string
   readonly checksum: number
-  /** Every object and array, its parts by number when they are objects themselves: `[3]` is number 3. */
+  /** Every object and array. Nested ones are referenced by index: `[3]` is node 3. */
   readonly nodes: readonly unknown[]
 }
 
@@ -26,7 +26,7 @@ type Node = readonly unknown[] | { readonly [name: string]: unknown }
 
 const isNode = (value: unknown): value is Node => typeof value === 'object' && value !== null
 
-/** Depth first, parts before wholes, each object once. */
+/** Lists each object once, in post-order. */
 function collect(root: Node): readonly unknown[] {
   const numbers = new Map<Node, number>()
   const nodes: unknown[] = []
@@ -58,10 +58,10 @@ export function saveWorld(world: World): string {
 
 const hexOf = (text: string): string => checksumOf(text).toString(16).padStart(8, '0')
 
-/** Two checksums of a text that begin differently: 64 bits, so that no two worlds meet by accident. */
+/** Two differently prefixed checksums give 64 bits, which makes collisions unlikely. */
 const digestOf = (text: string): string => hexOf(text) + hexOf(`~${text}`)
 
-/** What is part of many wholes is read once. */
+/** Memoized, so shared nodes are hashed once. */
 const nodeDigest: (node: Node) => string = remembered((node: Node): string => {
   const part = (value: unknown) => (isNode(value) ? nodeDigest(value) : JSON.stringify(value))
   return digestOf(
@@ -73,7 +73,7 @@ const nodeDigest: (node: Node) => string = remembered((node: Node): string => {
   )
 })
 
-/** Equal for worlds that are equal, however much they share. */
+/** A structural hash, independent of how objects are shared. */
 export const hashWorld = (world: World): string => nodeDigest(world as unknown as Node)
 
 function restore(nodes: readonly unknown[]): unknown {
@@ -97,7 +97,7 @@ function parsed(text: string): Partial<Saved> {
   }
 }
 
-/** The world, or a sentence that says why the text is none. */
+/** Returns the world, or an error message. */
 export function loadWorld(text: string): World | string {
   const { format, nodes, checksum } = parsed(text)
   if (typeof format !== 'string' || !Array.isArray(nodes)) return 'This is not a saved world, or it was cut short.'

@@ -1,6 +1,4 @@
-/**
- * The one way from the world's parts to the API server: a request under an identity, the answer, and what it changed.
- */
+/** Sends requests from built-in components to the API server under a client identity. */
 import { handle } from '../apiserver/handle.ts'
 import type { Request, Response, User } from '../apiserver/request.ts'
 import type { Ask, EventNote } from '../client/controller.ts'
@@ -10,7 +8,7 @@ import type { EventSource } from '../kinds/core/event/brief.ts'
 import { part } from '../std/part.ts'
 import { atOf, storeOf, type World } from './world.ts'
 
-/** Who speaks, and the program it says it is, which becomes the field manager. */
+/** A client's identity. The user agent becomes the field manager. */
 export interface Speaker {
   readonly user: User
   readonly userAgent: string
@@ -25,11 +23,11 @@ export function send(world: World, request: Request): readonly [World, Response]
   return [server === world.server ? world : { ...world, server }, response]
 }
 
-/** A request of the cluster's own parts. */
+/** Sends a request as a built-in component. */
 export const ask = (world: World, speaker: Speaker, wanted: Ask): readonly [World, Response] =>
   send(world, requestOf(wanted, speaker.user, speaker.userAgent))
 
-/** Nothing happens when too much was said about the object already. */
+/** Records an Event, unless the spam filter drops it. */
 export function record(world: World, { user, userAgent, source }: Speaker, note: EventNote): World {
   const recording = recordingOf(storeOf(world), note, note.source ?? source, world)
   if (!recording) return world

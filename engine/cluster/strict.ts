@@ -1,13 +1,13 @@
 /**
- * The reducer as it is run in development: what it returns is frozen to the last leaf, and refused when it is anything
- * but plain data. A mutation or a function in a world then fails at the fact that made it.
+ * The reducer for development. It deep-freezes each world and rejects anything but plain data, so a mutation or a
+ * stored function fails at the fact that caused it.
  */
 import { freezePlain } from '../std/plain.ts'
 import type { Fact } from './fact.ts'
 import { reduce } from './reduce.ts'
 import type { World } from './world.ts'
 
-/** The next world, or an error that names the fact after which it could not be written down. */
+/** Throws an error that names the fact if the next world is not serializable. */
 export function reduceStrictly(world: World, fact: Fact): World {
   const after = reduce(world, fact)
   try {

@@ -1,7 +1,6 @@
 /**
- * The world: everything there is, as plain data. It can be written down as JSON and read back at any instant, and two worlds with the
- * same seed to which the same things were done are equal to the last byte. Each room has its slice, and only this floor
- * knows that there is more than one.
+ * The world is the complete simulation state, as plain data. It can be saved as JSON at any time, and the same seed and
+ * facts always give the same bytes. Each component owns one slice; only the cluster layer combines them.
  */
 import type { ApiServer } from '../apiserver/server.ts'
 import type { Informed } from '../client/informed.ts'
@@ -22,61 +21,61 @@ import type { Fact } from './fact.ts'
 import type { Page } from './internet.ts'
 import type { Terminal } from './terminal/terminal.ts'
 
-/** What several clients of the same kind have seen. They share one cursor until a fault tells one of them apart. */
+/** An informer cache shared by all clients of one type, such as all kubelets. */
 export interface Cohort {
   readonly seen: Store
   readonly delivering: boolean
-  /** When it hears of the next news at the earliest: the proxies rest between two rewrites of their rules. */
+  /** The earliest next delivery. Models kube-proxy's `minSyncPeriod`. */
   readonly restsUntil?: Millis
 }
 
 export interface Lost {
   readonly count: number
-  /** The request gets through; only the answer is lost. */
+  /** The request takes effect and only the response is lost. */
   readonly answer: boolean
 }
 
-/** A client that is to be killed right after one of its writes. */
+/** A crash that follows a number of writes. */
 export interface Doomed {
-  /** How many it survives; below zero it is dying. */
+  /** The writes that the client still survives; negative while it is crashing. */
   readonly writes: number
   readonly restartAfter: Millis
 }
 
 export interface Faults {
-  /** Machines without power, and programs that do not run. What is gone `for good` was given back to its provider. */
+  /** Powered-off machines and stopped components. `for good` marks a deleted cloud instance. */
   readonly down: Sorted<true | 'for good'>
   readonly stalled: Sorted<true>
   readonly losing: Sorted<Lost>
   readonly doomed: Sorted<Doomed>
-  /** Links that are cut, by `linkName`. */
+  /** Partitioned links, by `linkName`. */
   readonly cut: Sorted<true>
 }
 
 export interface World {
   readonly seed: number
   readonly now: Millis
-  /** How many facts have happened. */
+  /** The number of facts reduced so far. */
   readonly happened: number
   readonly agenda: Agenda<Fact>
   readonly server: ApiServer
   readonly controllers: Sorted<Informed>
   readonly controllerSettings: ControllerSettings
-  /** The scheduler, the kubelets, the proxies: `kube-scheduler`, `kubelets`, `kube-proxies`. */
+  /** The shared informers: `kube-scheduler`, `kubelets`, `kube-proxies` and `coredns`. */
   readonly cohorts: Sorted<Cohort>
   readonly scheduler: Scheduler
   readonly machines: Sorted<Machine>
   readonly terminals: Sorted<Terminal>
   readonly faults: Faults
-  /** Whoever rents out the machines, where the cluster is in a cloud. */
+  /** The cloud provider, if any. */
   readonly cloud?: Cloud
-  /** Absent where the control plane runs beside the machines. */
+  /** Absent if the control plane runs outside the nodes. */
   readonly controlPlane?: ControlPlane
-  /** Images that were built or fetched on the learner's own computer. */
+  /** Images built or pulled on the user's workstation. */
   readonly ownImages?: readonly OwnImage[]
-  /** What is on disks that no machine has yet, where machines would have it. */
+  /** The contents of disks that are not on any machine. */
   readonly disks?: Files
-  /** Of the internet, by their addresses: fetched for somebody who has not read them yet. */
+  /** Responses fetched from the internet and not yet consumed, by URL. */
   readonly pages?: Readonly<Record<string, Page>>
 }
 

@@ -1,13 +1,11 @@
-/**
- * The asks that controllers make, by name: what is written to the API server, and what a note about it says.
- */
+/** Builders for the API requests and Events that controllers return as commands. */
 import { controllerReference, type Draft, type KubeObject, type ResourceName } from '../api/object.ts'
 import type { Reason } from '../api/status.ts'
 import type { Ask, Command, EventNote } from '../client/controller.ts'
 
 export type AskCommand = Extract<Command, { do: 'ask' }>
 
-/** What may stand beside an ask in a plan. */
+/** Options of a request command: batching, tolerated errors and Events. */
 export type AskTerms = Omit<AskCommand, 'do' | 'ask'>
 
 export const asking = (ask: Ask, terms?: AskTerms): AskCommand =>
@@ -20,14 +18,15 @@ export const update = (resource: ResourceName, object: KubeObject, terms?: AskTe
   asking({ verb: 'update', resource, ...place(object), body: object }, terms)
 
 /**
- * For objects of a namespace that are long and often written: they are made as the store keeps them, and nobody looks what might be missing.
+ * For large, frequently written namespaced objects. The body must already be in stored form, because defaulting is
+ * skipped.
  */
 export function updateComplete(resource: ResourceName, body: KubeObject, terms?: AskTerms): AskCommand {
   const { namespace, name } = body.metadata
   return asking({ verb: 'update', resource, namespace: namespace!, name, body, isComplete: true }, terms)
 }
 
-/** Who tells of an object puts a status, made as the store keeps it, into what he has seen. */
+/** Updates the status subresource. The body must be the cached object with a status in stored form. */
 export function updateStatus(resource: ResourceName, body: KubeObject, terms?: AskTerms): AskCommand {
   const { namespace, name } = body.metadata
   const subresource = 'status'
@@ -45,12 +44,12 @@ export const create = (
   terms?: AskTerms,
 ) => asking({ verb: 'create', resource, ...(namespace !== undefined && { namespace }), body }, terms)
 
-/** In which batch the next one goes: one first, then two, four and so on, so that what cannot work is not tried for all. */
+/** Slow start: batches of 1, 2, 4 and so on, so that a failing request is not repeated for every object. */
 export const doublingBatch = (index: number): number => Math.floor(Math.log2(index + 1))
 
 const GONE: readonly Reason[] = ['NotFound']
 
-/** Deletes what is seen; that it is gone already is as good. */
+/** Deletes the object, ignoring NotFound. */
 export const remove = (resource: ResourceName, object: KubeObject, options?: Ask['options'], terms?: AskTerms) =>
   asking({ verb: 'delete', resource, ...place(object), ...(options && { options }) }, { tolerate: GONE, ...terms })
 
@@ -69,10 +68,7 @@ export const patchStatus = (
   body: Draft,
 ): AskCommand => asking({ verb: 'patch', resource, subresource: 'status', ...place(object), patchType, body })
 
-/**
- * The orphan gets an owner, and the finalizers by which that owner holds what is its own. The uid in the patch makes sure that it is the one
- * that was meant.
- */
+/** Adds the controller reference and the owner's finalizers to an orphan. The uid in the patch is a precondition. */
 export function adopt(
   resource: ResourceName,
   object: KubeObject,
@@ -87,7 +83,7 @@ export function adopt(
 
 const GONE_OR_ANOTHER: readonly Reason[] = ['NotFound', 'Invalid']
 
-/** The owner lets go, and takes its finalizers with it. */
+/** Removes the owner reference and the owner's finalizers. */
 export function release(
   resource: ResourceName,
   object: KubeObject,

@@ -4,7 +4,7 @@ import type { Pod } from '../api/types.generated.ts'
 import { ENDING, OWNERS } from '../client/aspects.ts'
 import type { Change, Controller, View } from '../client/controller.ts'
 
-/** Who owns what has changed, and did so before. */
+/** The object's controller reference, unless the change modified its owners. */
 function ownerOf({ before, after }: Change): OwnerReference | undefined {
   const object = (after ?? before)!
   const isSame = !before || before.metadata.ownerReferences === object.metadata.ownerReferences
@@ -14,19 +14,19 @@ function ownerOf({ before, after }: Change): OwnerReference | undefined {
 const hasAny = (view: View, resource: ResourceName): boolean =>
   (view.version ? view.version(resource).size : view.list(resource).length) > 0
 
-/** What concerns it. */
+/** The watch events that the controller handles. */
 interface Concerns {
-  /** Of its own kind only what is being deleted. */
+  /** Only objects of the primary resource that are being deleted. */
   readonly deleted?: true
-  /** Of its own kind only such objects. */
+  /** Only objects of the primary resource that match. */
   readonly only?: (object: KubeObject) => boolean
-  /** Its kind, where others are owned by it. */
+  /** The primary kind, as it appears in owner references. */
   readonly owner?: string
-  /** What is owned by an object of the kind, or might come to be. */
+  /** Resources that the primary kind owns or may adopt. */
   readonly owned?: readonly ResourceName[]
-  /** Everything, as soon as there are objects of the kind. */
+  /** Resources that matter only while an object of the primary resource exists. */
   readonly any?: readonly ResourceName[]
-  /** Concerns it like its own kind. */
+  /** Resources that always matter. */
   readonly always?: readonly ResourceName[]
 }
 
@@ -42,7 +42,7 @@ export function skipWhileIdle(
     const owner = owned.includes(changed) ? ownerOf(change) : undefined
     return owner ? owner.kind !== kind : !always.includes(changed) && !hasAny(view, resource)
   }
-  // What names an owner that never was may still bear its finalizer.
+  // Owner and deletion changes are never skipped: an object may carry the finalizer of an owner that never existed.
   const sleepsAmong = (kinds: readonly ResourceName[], changed: ResourceName, aspects: number): boolean =>
     !kinds.includes(resource) && (any.includes(changed) || (owned.includes(changed) && !(aspects & (OWNERS | ENDING))))
   const watched = [resource, ...owned, ...any, ...always]
@@ -55,7 +55,7 @@ export function skipWhileIdle(
   return { ...controller, sleepsAmong, sleepsThrough, watches }
 }
 
-/** Whether a Pod claims devices, or was given some. */
+/** Whether a Pod has ResourceClaims or an extended resource claim. */
 export const claimsDevices = (pod: KubeObject): boolean => {
   const { spec, status } = pod as Partial<Pod>
   return (spec?.resourceClaims ?? status?.extendedResourceClaimStatus) !== undefined

@@ -1,6 +1,6 @@
 /**
- * Every controller of the cluster. Each has its own identity, its own view and its own queue; they meet only through
- * the API.
+ * The registry of all controllers. Each has its own identity, informer cache and workqueue, and they interact only
+ * through the API server.
  *
  * Upstream: cmd/kube-controller-manager
  */

@@ -1,4 +1,4 @@
-/** Whoever is not asked about a change because of what it goes by would have found nothing in it. */
+/** Checks that watch predicates filter out only events that would have enqueued nothing. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { KubeObject } from '../api/object.ts'
@@ -18,7 +18,7 @@ const OWNERS = ['ReplicaSet', 'Job', 'StatefulSet', 'DaemonSet', 'ReplicationCon
 
 const ready = (status: string, time: string) => ({ type: 'Ready', status, lastTransitionTime: time })
 
-/** One value for each version of a field, so that the same version is the same pointer, as in the store. */
+/** Each version of a field is one shared object, as in the store. */
 const FIELDS = {
   labels: [{ app: 'web' }, { app: 'other' }],
   ownerReferences: [undefined, ...OWNERS],

@@ -1,7 +1,4 @@
-/**
- * The latest of everything that was written, in order; whole blocks of what is old go at once. Revisions have no gaps: the last entry is the
- * latest revision's, the one before it that of the revision before.
- */
+/** The log of recent writes, one entry per revision with no gaps. Old entries are compacted a block at a time. */
 import { EMPTY_ROW, entryAt, type Row, rowSize, withLast } from '../std/row.ts'
 
 export type ChangeLog<Change> = Row<Change>
@@ -17,7 +14,7 @@ export function withChange<Change>(log: ChangeLog<Change>, change: Change): Chan
   return { blocks: blocks.length > MOST_BLOCKS ? blocks.slice(1) : blocks, latest }
 }
 
-/** Of so many of the latest entries those that are wanted, oldest first; undefined when there are not as many. */
+/** The matching entries among the last `count`, oldest first. Undefined if they have been compacted. */
 export function latestChanges<Change, Wanted extends Change>(
   log: ChangeLog<Change>,
   count: number,

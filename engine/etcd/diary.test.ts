@@ -1,4 +1,4 @@
-/** Events are kept in few words, and nobody can tell: they are listed, paged, edited, deleted and watched like everything else. */
+/** Compact Events must behave like other objects when listed, paginated, edited, deleted and watched. */
 import { expect, test } from 'vitest'
 import type { KubeObject } from '../api/object.ts'
 import { handle } from '../apiserver/handle.ts'

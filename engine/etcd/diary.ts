@@ -1,8 +1,8 @@
 /**
- * Events as the store keeps them: a page for each object, with what was said of it in few words. Five are written for every Pod and hardly
- * one is ever read, so whole Events are worked out, and put in the order of their keys, when somebody looks (see read-diary.ts).
+ * Compact storage for Events, with one bucket per involved object. Each Pod produces about five Events and few are
+ * read, so full Event objects are built only on read.
  *
- * Upstream: nothing; but large clusters give their Events an etcd of their own (--etcd-servers-overrides)
+ * Upstream: none, though large clusters keep Events in a separate etcd (--etcd-servers-overrides)
  */
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { BriefEvent } from '../kinds/core/event/brief.ts'
@@ -13,30 +13,30 @@ import { instantOf } from '../std/time.ts'
 
 export const EVENTS: ResourceName = 'events'
 
-/** By uid; what is not there yet has none, and stands by its key. */
+/** Buckets by uid, or by key for an object that has no uid yet. */
 export type DiaryPages = Sorted<Sayings>
 
 export interface Diary {
-  /** By the second in which the objects were made: most is said of what is new, so it is written at the end, where others were just before. */
+  /** Grouped by the object's creation second. Most Events concern new objects, so writes cluster at the end. */
   readonly pages: Sorted<DiaryPages, number>
-  /** Events that people wrote or edited, by their keys. */
+  /** Events that users created or edited, by key. */
   readonly written: Sorted<KubeObject>
 }
 
 export const EMPTY_DIARY: Diary = { pages: emptySorted(), written: emptySorted() }
 
-/** What was said of an object. */
+/** A change log entry for a compact Event. */
 export interface SaidChange {
   readonly revision: number
   readonly about: KubeObject
-  /** Absent when it was said for the first time. */
+  /** Absent on the first occurrence. */
   readonly before?: BriefEvent
   readonly after: BriefEvent
 }
 
 const NO_PAGES: DiaryPages = emptySorted()
 
-/** Seconds, because they are small numbers, and of what is not there yet none. */
+/** Seconds keep the keys small integers. An object that has not been created maps to 0. */
 const secondOf = rememberedByText((time) => Math.floor((instantOf(time) ?? 0) / 1000))
 
 const idOf = ({ metadata: { uid, namespace = 'default', name } }: KubeObject): string => uid || `${namespace}/${name}`
@@ -49,7 +49,7 @@ export function sayingsAbout(diary: Diary, about: KubeObject): Sayings {
   return getSorted(pagesOfSecond(diary, about), idOf(about)) ?? [namespace, name]
 }
 
-/** The diary with something said: for the first time, or in place of what it says again. */
+/** Adds a compact Event, or replaces the one that it repeats. */
 export function withBrief(diary: Diary, about: KubeObject, before: BriefEvent | undefined, brief: BriefEvent): Diary {
   const sayings = withSaying(sayingsAbout(diary, about), brief, before?.revision)
   const ofSecond = setSorted(pagesOfSecond(diary, about), idOf(about), sayings)

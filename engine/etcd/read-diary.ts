@@ -1,6 +1,6 @@
 /**
- * The diary as people see it: whole Events in the order of their keys. That order is remembered from the last look, so that only what was
- * said since then has to be put into it.
+ * Reads full Event objects from the compact event store, in key order. The key index is updated incrementally between
+ * reads.
  */
 import type { Key, KubeObject } from '../api/object.ts'
 import { eventAtLength, keyOfBrief, type Subject, subjectOf } from '../kinds/core/event/at-length.ts'
@@ -13,14 +13,14 @@ import { type Diary, type DiaryPages, EMPTY_DIARY } from './diary.ts'
 export { eventAtLength, subjectOf }
 
 interface Said {
-  /** Where it is said: the second and the page. */
+  /** The location in the store: creation second and bucket id. */
   readonly second: number
   readonly id: string
   readonly subject: Subject
   readonly brief: BriefEvent
 }
 
-/** Something that was said, or an Event as somebody wrote it. */
+/** A compact Event, or a full Event written by a user. */
 type Line = Said | KubeObject
 
 const isSaid = (line: Line): line is Said => 'brief' in line
@@ -36,7 +36,7 @@ function isIn(others: Sayings, sayings: Sayings, at: number): boolean {
   return true
 }
 
-/** What is said on one page and not in the same way on the other. */
+/** The records that are in `page` but not identically in `other`. */
 function onlyOn(page: Sayings = NO_PAGE, other: Sayings = NO_PAGE, second: number, id: string): readonly Said[] {
   const [namespace, name] = page as readonly string[]
   const subject = { uid: id.includes('/') ? '' : id, namespace: namespace!, name: name! }
@@ -79,7 +79,7 @@ export const visitEvents = (
   to?: Key,
 ): boolean => visitSorted(linesOf(diary), (line, key) => visit(eventOf(line), key), from, to)
 
-/** The diary with another Event under a key, or with none. */
+/** Replaces or deletes the Event under a key. */
 export function withEvent(diary: Diary, key: Key, event: KubeObject | undefined): Diary {
   const line = getSorted(linesOf(diary), key)
   return {

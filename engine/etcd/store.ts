@@ -1,13 +1,11 @@
 /**
- * The store: every object under its resource and key, one revision for each write, and a history that watches are
- * served from. It does not know what a Pod is; which indexes to keep is told to it by the caller, and they are kept
- * in the one function that applies a change, so nothing ever lists everything to find something.
+ * The versioned object store: objects by resource and key, one revision per write, secondary indexes, and a change log
+ * that serves watches. Stores are immutable, so an old store serves as a stale informer cache.
  *
- * A store is a value: an old one goes on answering as it did, which is what a client's stale view is.
- *
- * Upstream: etcd's server/storage/mvcc and kube-apiserver's watch cache (staging/src/k8s.io/apiserver/pkg/storage/cacher)
- * Left out: values as bytes, transactions over several keys, leases of etcd (Events expire by the server's own clock),
- * compaction by age: the history keeps the last ten thousand changes.
+ * Upstream: etcd's server/storage/mvcc and kube-apiserver's watch cache
+ * (staging/src/k8s.io/apiserver/pkg/storage/cacher)
+ * Left out: serialised values, multi-key transactions, etcd leases, time-based compaction (the log keeps about 10,000
+ * changes).
  */
 
 import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
@@ -39,16 +37,16 @@ export interface LoggedChange {
   readonly revision: number
   readonly resource: ResourceName
   readonly key: Key
-  /** Absent when it was made. */
+  /** Absent for a creation. */
   readonly before?: KubeObject
-  /** Absent when it was removed. */
+  /** Absent for a deletion. */
   readonly after?: KubeObject
 }
 
 /** Each key is its own value. */
 type KeySet = Sorted<Key>
 
-/** The keys of the objects that have a value, by value. */
+/** Object keys by index value. */
 type Index = Sorted<KeySet>
 
 export interface Collection {
@@ -57,21 +55,20 @@ export interface Collection {
 }
 
 export interface Store {
-  /** Of the latest write. */
+  /** The revision of the latest write. */
   readonly revision: number
-  /** Everything but Events. */
+  /** All resources except Events, which are in the event store (`diary`). */
   readonly collections: Sorted<Collection>
   readonly diary: Diary
-  /** Whoever is further behind must list again. */
+  /** Watchers that fall behind this log must relist. */
   readonly history: ChangeLog<LoggedChange | SaidChange>
-  /** How often an object of a name was removed, by `deployments.apps default/web`. Names that the server made do not come again. */
+  /** Deletion counts by name, such as `deployments.apps default/web`. Generated names are not tracked. */
   readonly removals: Sorted<number>
 }
 
-/** How a kind of index is computed. */
 export interface IndexRule {
   readonly name: string
-  /** What the values depend on: while this is the same pointer (or the same scalar), so are the values. */
+  /** The input of `values`. Reindexing is skipped while it is reference-equal. */
   readonly source: (object: KubeObject) => unknown
   readonly values: (object: KubeObject) => readonly string[]
 }
@@ -99,7 +96,7 @@ export function collectionOf(store: Store, resource: ResourceName): Collection {
   return collection
 }
 
-/** What somebody works out, and all that he looks at for it. */
+/** Runs `fn` and returns the collections it read, for cache invalidation. */
 export function seeing<T>(workOut: () => T): readonly [T, Seen] {
   const seen = new Map<ResourceName, Collection>()
   seenMeanwhile = seen
@@ -110,7 +107,7 @@ export function seeing<T>(workOut: () => T): readonly [T, Seen] {
   }
 }
 
-/** Whether he would see the same now. */
+/** Whether all the collections that were read are unchanged. */
 export function isAsSeen(store: Store, seen: Seen): boolean {
   for (const [resource, collection] of seen) if (collectionOf(store, resource) !== collection) return false
   return true
@@ -149,11 +146,11 @@ export const listObjects = <R extends ResourceName>(
 
 export interface Page {
   readonly objects: readonly KubeObject[]
-  /** The key to go on from, whether or not anything that is kept follows; undefined at the end. */
+  /** The key to continue from, even if no later object matches. Undefined at the end. */
   readonly next: Key | undefined
 }
 
-/** At most `limit` objects that `keep` accepts, from key `from` on. */
+/** Returns at most `limit` objects that match `keep`, starting at key `from`. */
 export function pageOfObjects(
   store: Store,
   resource: ResourceName,
@@ -179,7 +176,7 @@ export function keysByIndex(store: Store, resource: ResourceName, index: string,
   return keys ? keysOf(keys) : []
 }
 
-/** Whoever has many Pods is looked up often, and its keys change seldom. */
+/** Memoized, because large key sets are read often and rarely change. */
 const manyKeys = remembered((keys: KeySet): readonly Key[] => sortedKeys(keys))
 const keysOf = (keys: KeySet): readonly Key[] => (isLeaf(keys) ? keys.keys : manyKeys(keys))
 
@@ -194,7 +191,10 @@ export function objectsByIndex<R extends ResourceName>(
   return found as readonly StoredObject<R>[]
 }
 
-/** The parts of a collection that hold what an index finds; what is little stands in a part of its own, without its neighbours, and with no room to spare: parts are remembered. */
+/**
+ * The subtrees that hold an index lookup's objects. Small results get their own exactly sized leaf, because callers
+ * retain them.
+ */
 export function partsByIndex(store: Store, resource: ResourceName, index: string, value: string): Parts<KubeObject> {
   const { objects, indexes } = collectionOf(store, resource)
   const keys = indexes[index] && getSorted(indexes[index], value)
@@ -207,7 +207,7 @@ const NO_KEYS: KeySet = emptySorted()
 
 type Altering = (keys: KeySet, key: Key) => KeySet
 
-/** Pods are found by their owner and by several labels, and mostly the same ones by each: then they are one set. */
+/** The owner and label indexes usually hold the same Pods, so they share one key set. */
 function shared(change: Altering): Altering {
   let last = { keys: NO_KEYS, key: '', after: NO_KEYS }
   return (keys, key) => {
@@ -275,7 +275,7 @@ function withObject(
   return { objects, indexes: reindex(collection, rules, key, before, after) }
 }
 
-/** A change that is known to someone before it is in his store. */
+/** Applies a client's own write to its cache. */
 export function applyChange(
   collections: Sorted<Collection>,
   rules: IndexRules,
@@ -301,7 +301,6 @@ function changeOf(
 
 type Change = LoggedChange | SaidChange
 
-/** The store after a change under the next revision. */
 const after = (store: Store, change: Change, collections: Sorted<Collection>, diary: Diary): Store => ({
   revision: change.revision,
   collections,
@@ -330,7 +329,7 @@ function changed(
   return after(store, change, setSorted(collections, resource, next), diary)
 }
 
-/** The resourceVersion of what is written next. */
+/** The resourceVersion of the next write. */
 export const nextVersion = ({ revision }: Store): string => String(revision + 1)
 
 const withVersion = (object: KubeObject, resourceVersion: string): KubeObject =>
@@ -350,7 +349,7 @@ export function put(
   return [changed(store, rules, resource, key, written), written]
 }
 
-/** Writes in the diary that something was said about an object, perhaps again. */
+/** Stores a new or repeated compact Event. */
 export function say(store: Store, about: KubeObject, before: BriefEvent | undefined, brief: BriefEvent): Store {
   const revision = store.revision + 1
   const said = brief.revision === revision ? brief : { ...brief, revision }
@@ -376,7 +375,7 @@ export function remove(store: Store, rules: IndexRules, resource: ResourceName, 
   return before ? withRemoval(changed(store, rules, resource, key, undefined), resource, key, before) : store
 }
 
-/** Remembered, so that whoever looks again finds the very same change. */
+/** Memoized, so that every reader gets a reference-equal change. */
 const spelledOut = remembered(({ revision, about, before, after: now }: SaidChange): LoggedChange => {
   const subject = subjectOf(about)
   const event = eventAtLength(now, subject)
@@ -385,7 +384,7 @@ const spelledOut = remembered(({ revision, about, before, after: now }: SaidChan
 
 const isNews = (change: Change): change is LoggedChange => 'resource' in change && change.resource !== EVENTS
 
-/** Every change after `revision`, oldest first, of one resource or of all; undefined when some of them are forgotten. */
+/** Changes after `revision`, oldest first, optionally for one resource. Undefined if the log has been compacted. */
 export function changesSince(
   store: Store,
   revision: number,
@@ -397,11 +396,11 @@ export function changesSince(
   return changes?.map((change) => ('about' in change ? spelledOut(change) : change))
 }
 
-/** The same without Events, which are said to people: no part of the cluster watches them. */
+/** Like `changesSince`, without Events, which no built-in component watches. */
 export const newsSince = (store: Store, revision: number): readonly LoggedChange[] | undefined =>
   latestChanges(store.history, store.revision - revision, isNews)
 
-/** What was there of one resource at an earlier revision; undefined when that is forgotten. For lists: there are no indexes. */
+/** One resource at an earlier revision, without indexes. Undefined if that revision has been compacted. */
 export function storeAt(store: Store, resource: ResourceName, revision: number): Store | undefined {
   const changes = changesSince(store, revision, resource)?.toReversed()
   if (!changes) return undefined
@@ -421,9 +420,7 @@ export const compactedTo = ({ revision, history }: Store): number => revision - 
 
 export const withoutHistory = (store: Store): Store => ({ ...store, history: EMPTY_LOG })
 
-/**
- * The same found by comparing two stores: what a client does that has been away for longer than the history reaches, and lists again.
- */
+/** Derives changes by comparing two stores, as an informer does when it relists. */
 export function changesByListing(before: Store, after: Store): readonly LoggedChange[] {
   const changes: LoggedChange[] = []
   visitDifferences(before.collections, after.collections, (resource, old = EMPTY_COLLECTION, now = EMPTY_COLLECTION) =>

@@ -1,9 +1,10 @@
 /**
- * What takes its time: objects are made, and must get ready; hooks must come to their end. Each errand is a list of steps, and where it stands
- * is plain data, so that a terminal may be looked at, saved and gone on with in the middle of `--wait`.
+ * Runs a Helm action (install, upgrade, rollback, uninstall or test) as a list of steps: run hooks, apply objects, wait
+ * for readiness. Its state is serializable, so a terminal can be saved and resumed in the middle of `--wait`.
  *
- * Upstream: helm.sh/helm/v4/pkg/action (install.go, upgrade.go, rollback.go, uninstall.go, hooks.go), pkg/kube/statuswait.go
- * Left out: logs of hooks, `--cleanup-on-fail`.
+ * Upstream: helm.sh/helm/v4/pkg/action (install.go, upgrade.go, rollback.go, uninstall.go, hooks.go),
+ * pkg/kube/statuswait.go
+ * Left out: hook logs, `--cleanup-on-fail`.
  */
 import type { Progress } from '../kubectl/command.ts'
 import { say } from '../kubectl/session.ts'
@@ -33,17 +34,17 @@ export interface Errand {
   readonly name: string
   readonly namespace: string
   readonly revision: number
-  /** The revision whose objects are there; 0 for none. */
+  /** The revision whose objects are currently in the cluster, or 0 if there is none. */
   readonly before: number
   readonly step: number
-  /** When this step began. */
+  /** The start time of the current step. */
   readonly since: Millis
-  /** How many hooks of this step are over, and whether the next one has been made. */
+  /** The number of finished hooks in this step. `isMade` is set once the next hook's objects are created. */
   readonly hooks: number
   readonly isMade: boolean
-  /** What went wrong before, which this undoes; it is told at the end. */
+  /** The earlier failure that this action rolls back. It is reported at the end. */
   readonly because?: string
-  /** Stands before what goes wrong: `UPGRADE FAILED: `. */
+  /** The prefix of errors, such as `UPGRADE FAILED: `. */
   readonly failure: string
   readonly says?: string
 }
@@ -63,8 +64,6 @@ const releaseFor = (work: Work, { namespace, name, revision }: Errand): Release 
 export const itemsFor = (work: Work, release: Release): readonly Item[] =>
   itemsOf(work, objectsIn(release.manifest), release.namespace).map((item) => owned(item, release))
 
-// ---- waiting -----------------------------------------------------------------------------------
-
 interface Looked extends Readiness {
   readonly item: Item
 }
@@ -74,7 +73,7 @@ const isOver = (work: Work, { since }: Errand): boolean => nowOf(work) - since >
 const problemText = ({ item: { resource, namespace, name }, status, message }: Looked): string =>
   `resource ${resource.kind}/${namespace}/${name} not ready. status: ${status}, message: ${message}`
 
-/** Whether nothing is on its way any more. What has failed, or takes too long, is a fault. */
+/** Whether all objects are ready. Throws a fault if one has failed and none is in progress, or on timeout. */
 function haveSettled(work: Work, errand: Errand, looked: readonly Looked[]): boolean {
   const late = isOver(work, errand)
   if (!late && looked.some(({ status }) => status !== 'Current' && status !== 'Failed')) return false
@@ -101,8 +100,6 @@ const untilReady: Step = (work, errand) => {
   return haveSettled(work, errand, looked) ? 'done' : errand
 }
 
-// ---- hooks -------------------------------------------------------------------------------------
-
 const byWeight = (a: Hook, b: Hook): number => (a.weight ?? 0) - (b.weight ?? 0) || (a.name < b.name ? -1 : 1)
 
 const hooksFor = ({ hooks = [] }: Release, event: string): readonly Hook[] =>
@@ -127,7 +124,7 @@ const dropHook = (work: Work, release: Release, hook: Hook): void => {
   for (const item of itemsOfHook(work, release, hook)) deleteItem(work, item)
 }
 
-/** Makes the hook's object, once the one of last time is gone. */
+/** Creates the hook's objects, after deleting those of its previous run. */
 function startHook(work: Work, errand: Errand, release: Release, hook: Hook): Errand {
   const items = itemsOfHook(work, release, hook)
   const old = isDeletedWhen(hook, BEFORE) ? items.filter((item) => current(work, item)) : []
@@ -162,8 +159,6 @@ const hooksOf =
     return fail(failure + settled.fault, settled)
   }
 
-// ---- steps -------------------------------------------------------------------------------------
-
 const change: Step = (work, errand) => {
   const before = errand.before > 0 ? itemsFor(work, releaseOf(work, errand.namespace, errand.name, errand.before)) : []
   const wanted = itemsFor(work, releaseFor(work, errand))
@@ -174,10 +169,10 @@ const change: Step = (work, errand) => {
 
 const DONE: Readonly<Partial<Record<Deed, string>>> = { install: 'Install complete', upgrade: 'Upgrade complete' }
 
-/** An upgrade stands in for what it began from, even if that had failed. */
+/** An upgrade supersedes the revision that it started from, even a failed one. */
 const isReplaced = ({ deed, before }: Errand, { version }: Release): boolean => deed === 'upgrade' && version === before
 
-/** The new revision counts from now on, and no other. */
+/** Marks the new revision as deployed and the previous ones as superseded. */
 const conclude: Step = (work, errand) => {
   for (const old of historyOrNone(work, errand.namespace, errand.name))
     if (old.version !== errand.revision && (old.info.status === 'deployed' || isReplaced(errand, old)))
@@ -190,7 +185,7 @@ const conclude: Step = (work, errand) => {
 
 const CASCADES: Readonly<Record<string, Propagation>> = { foreground: 'Foreground', orphan: 'Orphan' }
 
-/** Services first, as the real program does, then from the top of the house to its ground. */
+/** Objects are deleted in the reverse of the install order. */
 const inReverse = (items: readonly Item[]): readonly Item[] => items.toReversed()
 
 const remove: Step = (work, errand) => {
@@ -245,8 +240,6 @@ const STEPS: Readonly<Record<Deed, readonly Step[]>> = {
   test: [hooksOf('test')],
 }
 
-// ---- going on ----------------------------------------------------------------------------------
-
 const PERIOD: Millis = 500
 
 const FAILED: Readonly<Partial<Record<Deed, (name: string) => string>>> = {
@@ -255,7 +248,7 @@ const FAILED: Readonly<Partial<Record<Deed, (name: string) => string>>> = {
   rollback: (name) => `Rollback "${name}" failed: `,
 }
 
-/** What follows a failure: it is written down, and undone where that was asked for. */
+/** Marks the release as failed, and rolls it back if --rollback-on-failure is set. */
 function afterFailure(work: Work, errand: Errand, fault: string, undo: Undo): Errand {
   const describe = FAILED[errand.deed]
   if (describe) update(work, told(releaseFor(work, errand), 'failed', describe(errand.name) + fault))
@@ -267,10 +260,10 @@ function afterFailure(work: Work, errand: Errand, fault: string, undo: Undo): Er
 const undoesFailure = ({ flags }: Work): boolean =>
   flags.names.includes('rollback-on-failure') || flags.names.includes('atomic')
 
-/** The errand that undoes another. */
+/** Starts the action that reverts a failed one. */
 export type Undo = (work: Work, errand: Errand, fault: string) => Errand | undefined
 
-/** Goes as far as it can. Undefined when everything is done. */
+/** Runs steps until one has to wait. Returns undefined when the action is complete. */
 export function goOnWith(work: Work, begun: Errand, undo: Undo): Waits | undefined {
   let errand = begun
   for (;;) {

@@ -1,4 +1,4 @@
-/** Flags of helm: those that every command takes, and groups that several share. */
+/** Helm's global flags, and the flag groups that several commands share. */
 import type { Flags } from '../kubectl/flags.ts'
 
 export const UNSIGNED = 'chart signatures are not simulated'
@@ -17,7 +17,7 @@ export const GLOBAL_FLAGS: Flags = {
   namespace: { kind: 'string', short: 'n', help: 'the namespace to work in' },
 }
 
-/** kubectl's names of what a connection is made with. */
+/** Maps kubectl's connection flags to Helm's names for them. */
 export const CONNECTION_NAMES: Readonly<Record<string, string>> = {
   context: 'kube-context',
   server: 'kube-apiserver',
@@ -74,7 +74,7 @@ export const WAIT_FLAGS: Flags = {
   },
 }
 
-/** Of those that change a release. */
+/** The flags of commands that change a release. */
 export const CHANGE_FLAGS: Flags = {
   ...WAIT_FLAGS,
   ...DRY_RUN_FLAG,
@@ -89,7 +89,7 @@ export const CHANGE_FLAGS: Flags = {
   'wait-for-jobs': { kind: 'bool', help: 'with --wait, also wait until all Jobs have completed' },
 }
 
-/** Of those that render a chart for a release. */
+/** The flags of commands that render a chart for a release. */
 export const RENDER_FLAGS: Flags = {
   'create-namespace': { kind: 'bool', help: 'create the release namespace if it does not exist' },
   'dependency-update': { kind: 'bool', help: 'download missing dependencies first' },

@@ -1,4 +1,7 @@
-/** A chart made of charts, with conditions, other names, tags, globals, imports and a library, as the real Helm 4.2.0 renders it. */
+/**
+ * Compares an umbrella chart (conditions, aliases, tags, globals, imports and a library chart) with the output of Helm
+ * 4.2.0.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -9,7 +12,7 @@ const { files, printed } = JSON.parse(readFileSync(join(import.meta.dirname, 'te
   readonly printed: Readonly<Record<string, string>>
 }
 
-/** Blanks at the end of a line are not kept by a terminal's screen. */
+/** The terminal does not preserve trailing spaces. */
 const lines = (text: string): readonly string[] => text.split('\n').map((line) => line.trimEnd())
 
 test('renders complete charts like Helm', () => {

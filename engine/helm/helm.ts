@@ -1,9 +1,9 @@
 /**
- * helm: charts become objects of a cluster, and what became of them is remembered as a release. A pure function of what was typed and of the
- * client it is lent, like kubectl, with which it shares its way to the server.
+ * The helm entry point: parses the command line and runs the command against a `Client`. It shares kubectl's kubeconfig
+ * handling and REST client.
  *
  * Upstream: helm.sh/helm/v4/cmd/helm, pkg/cmd/root.go
- * Left out: plugins, signatures, registries, completion.
+ * Left out: plugins, provenance signatures, OCI registries and shell completion.
  */
 import type { Client } from '../kubectl/client.ts'
 import type { Progress } from '../kubectl/command.ts'
@@ -70,8 +70,6 @@ export const ROOT: HelmCommand = {
   commands: [...COMMANDS].sort((a, b) => (a.name < b.name ? -1 : 1)),
 }
 
-// ---- arguments ---------------------------------------------------------------------------------
-
 const counted = (count: number): string => `${count} argument${count === 1 ? '' : 's'}`
 
 function countProblem([least, most]: HelmCommand['takes'], count: number): string | undefined {
@@ -96,7 +94,7 @@ function checkArguments(path: string, command: HelmCommand, args: readonly strin
   if (problem) fail(`${goQuote(path)} ${problem}\n\nUsage:  ${usageLine(path, command)}`)
 }
 
-/** What kubectl's way to the server asks of its own flags. */
+/** Adapts Helm's flags to the names that kubectl's connection code reads. */
 function connectionFlags(flags: FlagValues): FlagValues {
   const named = (name: string): string | undefined => CONNECTION_NAMES[name]
   const usual: Readonly<Record<string, string>> = { 'cache-dir': '$HOME/.kube/cache', 'request-timeout': '0' }
@@ -152,5 +150,5 @@ function start(argv: readonly string[], client: Client, progress?: Progress): Ou
 /** Runs one command line, without the word `helm`. */
 export const helm = (argv: readonly string[], client: Client): Outcome => start(argv, client)
 
-/** Looks again at what a command waits for. */
+/** Resumes a running command. */
 export const helmFollow = (running: Running, client: Client): Outcome => start(running.argv, client, running.progress)

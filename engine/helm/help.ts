@@ -1,4 +1,9 @@
-/** Help, made from what a command says of itself. The words are ours; usage lines, commands and flags are upstream's. Upstream: github.com/spf13/cobra */
+/**
+ * Generates help output from the command definitions. The descriptions are kubefold's own; usage lines, commands and
+ * flags match upstream.
+ *
+ * Upstream: github.com/spf13/cobra
+ */
 import type { Flag, Flags } from '../kubectl/flags.ts'
 import type { HelmCommand } from './work.ts'
 

@@ -1,4 +1,4 @@
-/** The API versions that templates may count on where no cluster is asked: all that Helm was built with. */
+/** The API versions compiled into Helm, which `.Capabilities.APIVersions` lists when no cluster is queried. */
 export const KNOWN_VERSIONS: readonly string[] = [
   'v1',
   ...Object.entries({

@@ -1,8 +1,9 @@
 /**
- * Where charts come from: folders and packages among the learner's files, and repositories that were added. There is one repository that can be reached.
+ * Locates and loads charts from directories, archives and added repositories. Only kubefold's built-in repository is
+ * reachable.
  *
  * Upstream: helm.sh/helm/v4/pkg/action/install.go (LocateChart), pkg/downloader, pkg/repo/v1
- * Left out: registries (oci://), repositories on the internet.
+ * Left out: OCI registries and repositories on the internet.
  */
 import { absolutePath, joinPath } from '../kubectl/paths.ts'
 import { say } from '../kubectl/session.ts'
@@ -41,7 +42,7 @@ export function keepRepositories(work: Work, repositories: readonly Repository[]
 
 const sameAddress = (a: string, b: string): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '')
 
-/** What a repository has; a fault where nobody answers. */
+/** The charts in a repository. Throws a fault if it is unreachable. */
 export function publishedAt(url: string): readonly Chart[] {
   if (sameAddress(url, ADDRESS)) return published()
   const host = /^https?:\/\/([^/:]+)/.exec(url)?.[1]
@@ -51,7 +52,7 @@ export function publishedAt(url: string): readonly Chart[] {
   )
 }
 
-/** Asks repositories what they have now. */
+/** Refreshes the indexes of repositories. */
 export function refreshed({ session }: Work, repositories: readonly Repository[]): void {
   say(session, 'Hang tight while we grab the latest from your chart repositories...\n')
   for (const { name, url } of repositories) {
@@ -63,7 +64,7 @@ export function refreshed({ session }: Work, repositories: readonly Repository[]
 
 let known: readonly Chart[] | undefined
 
-/** The newest version of each first. They never change, so they are read once. */
+/** The built-in repository's charts, by name and newest first. They never change, so they are loaded once. */
 function published(): readonly Chart[] {
   known ??= PUBLISHED.map(chartOf).toSorted((a, b) => {
     const [left, right] = [a.metadata, b.metadata]
@@ -73,7 +74,7 @@ function published(): readonly Chart[] {
   return known
 }
 
-/** The newest chart of this name whose version is wanted. */
+/** The newest chart with this name that satisfies the version constraint. */
 export function chosen(charts: readonly Chart[], name: string, version: string, where: string): Chart {
   const named = charts.filter(({ metadata }) => metadata.name === name)
   const constraint = readConstraint(version || '*')
@@ -86,9 +87,7 @@ export function chosen(charts: readonly Chart[], name: string, version: string, 
   )
 }
 
-// ---- folders -----------------------------------------------------------------------------------
-
-/** All files below a folder that its `.helmignore` lets pass. Packages in `charts/` are as good as folders. */
+/** Reads a chart directory, applying `.helmignore` and unpacking archives in `charts/`. */
 function filesBelow(work: Work, folder: string): Files {
   const { files } = work.session.client
   const ignores = ignoring(String(files.read(`${folder}/.helmignore`) ?? ''))
@@ -113,7 +112,7 @@ export const folderOf = ({ session }: Work, path: string): string | undefined =>
 
 export const chartIn = (work: Work, folder: string): Chart => chartOf(filesBelow(work, folder))
 
-/** Writes a chart's files into a folder, which is made. */
+/** Writes a chart's files, creating directories as needed. */
 export function writeChart(work: Work, folder: string, files: Files): void {
   const { client } = work.session
   for (const [name, text] of Object.entries(files)) {
@@ -123,14 +122,14 @@ export function writeChart(work: Work, folder: string, files: Files): void {
   }
 }
 
-/** The chart in a file, if there is one. */
+/** Loads a chart archive. Undefined if the file does not exist. */
 export function packedAt({ session }: Work, reference: string): Chart | undefined {
   const path = absolutePath(session.client, reference)
   const content = session.client.files.read(path)
   return content === undefined ? undefined : chartOf(unpacked(path, content).files)
 }
 
-/** `./web`, `kubefold/web`, or `web` with --repo. */
+/** Resolves a chart reference: `./web`, `kubefold/web`, or `web` with --repo. */
 export function locate(work: Work, reference: string): Chart {
   const { flags } = work
   const version = flags.text('version') || (flags.on('devel') ? '>0.0.0-0' : '')

@@ -1,5 +1,5 @@
 /**
- * What became of a chart's templates: objects in the order in which they are made, and hooks, which have their own time.
+ * Splits rendered templates into manifests, sorted in install order, and hooks.
  *
  * Upstream: helm.sh/helm/v4/pkg/release/v1/util
  */
@@ -16,7 +16,7 @@ export interface Manifest {
   readonly object: TreeMap
 }
 
-/** As a release keeps it. */
+/** A hook, as it is stored in a release. */
 export interface Hook {
   readonly name: string
   readonly kind: string
@@ -69,14 +69,14 @@ const INSTALL_ORDER = [
   'ValidatingWebhookConfiguration',
 ]
 
-/** Kinds that nobody has heard of come last, by their names. */
+/** Unknown kinds come last, in alphabetical order. */
 function byKind(a: string, b: string): number {
   const [left, right] = [INSTALL_ORDER.indexOf(a), INSTALL_ORDER.indexOf(b)]
   if (left < 0 && right < 0) return a < b ? -1 : a > b ? 1 : 0
   return left < 0 ? 1 : right < 0 ? -1 : left - right
 }
 
-/** The documents in a text. A line of dashes may go on with the first word of the next. */
+/** Splits text into YAML documents. As in Helm, content can follow `---` on the same line. */
 export const splitManifests = (text: string): readonly string[] =>
   text
     .trimStart()
@@ -133,7 +133,7 @@ export interface Sorted {
   readonly hooks: readonly Hook[]
 }
 
-/** Rendered files as objects and hooks, each in order. */
+/** Parses rendered files into sorted manifests and hooks. */
 export function sortManifests(files: Files): Sorted {
   const all = Object.keys(files)
     .sort()
@@ -147,11 +147,11 @@ export function sortManifests(files: Files): Sorted {
 
 export const sourceText = (path: string, text: string): string => `---\n# Source: ${path}\n${text}\n`
 
-/** What a release keeps: one text. */
+/** Joins manifests into the single string that a release stores. */
 export const manifestText = (manifests: readonly Manifest[]): string =>
   manifests.map(({ path, text }) => sourceText(path, text)).join('')
 
-/** Its objects again. */
+/** Parses a release's manifest back into objects. */
 export const objectsIn = (text: string): readonly TreeMap[] =>
   splitManifests(text)
     .map((part) => readManifest('', part).object)

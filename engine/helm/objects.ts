@@ -1,6 +1,6 @@
 /**
- * A chart's objects in the cluster. They are applied by the server, under the manager `helm`, so that somebody else's change to one of its
- * fields is a conflict and not lost. Labels and annotations say which release they belong to.
+ * Applies and deletes a release's objects. Helm uses server-side apply as the field manager `helm`, so another
+ * manager's change to its fields causes a conflict. A label and annotations record the owning release.
  *
  * Upstream: helm.sh/helm/v4/pkg/kube/client.go, pkg/action/validate.go
  * Left out: client-side apply, `--force-replace`.
@@ -16,7 +16,7 @@ import { faultOf, find, type Work } from './work.ts'
 export interface Item {
   readonly resource: Resource
   readonly name: string
-  /** Empty for what lives in no namespace. */
+  /** Empty for cluster-scoped objects. */
   readonly namespace: string
   readonly object: TreeMap
 }
@@ -64,8 +64,6 @@ export const sameItem = (a: Item, b: Item): boolean =>
   a.name === b.name &&
   a.namespace === b.namespace
 
-// ---- whose it is -------------------------------------------------------------------------------
-
 interface Owner {
   readonly name: string
   readonly namespace: string
@@ -96,7 +94,7 @@ function wrongValue(object: TreeMap, place: 'labels' | 'annotations', key: strin
     : `${what} validation error: key ${goQuote(key)} must equal ${goQuote(wanted)}: current value is ${goQuote(String(value))}`
 }
 
-/** What is there already must belong to the release. */
+/** Fails if an existing object does not belong to the release. */
 export function checkOwners(work: Work, items: readonly Item[], owner: Owner): void {
   for (const item of items) {
     const there = current(work, item)
@@ -113,8 +111,6 @@ export function checkOwners(work: Work, items: readonly Item[], owner: Owner): v
       )
   }
 }
-
-// ---- changing ----------------------------------------------------------------------------------
 
 /** `default/web apps/v1, Kind=Deployment` */
 function called({ resource, name, namespace }: Item): string {
@@ -151,11 +147,11 @@ export function deleteItem(work: Work, item: Item, propagationPolicy: Propagatio
   if (isRefusal(answer) && !isNotFound(answer)) fail(messageOf(answer))
 }
 
-/** `helm.sh/resource-policy: keep` outlives its release. */
+/** Objects annotated with `helm.sh/resource-policy: keep` are not deleted with their release. */
 export const isKept = (object: TreeMap): boolean =>
   treeAt(object, 'metadata', 'annotations', 'helm.sh/resource-policy') === 'keep'
 
-/** Makes the cluster's objects those of the new list. What went wrong is told together. */
+/** Applies the desired objects and deletes those that were removed. Update errors are reported together. */
 export function changeItems(work: Work, before: readonly Item[], wanted: readonly Item[]): void {
   const problems: string[] = []
   for (const item of wanted) {

@@ -1,5 +1,5 @@
 /**
- * A chart in one file, `shop-0.1.0.tgz`: an archive of its folder.
+ * Reads and writes chart archives such as `shop-0.1.0.tgz`.
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/save.go, pkg/chart/loader/archive
  */
@@ -12,13 +12,13 @@ import { ARCHIVE_END, bytesIn, fileMember, lettersFor, membersOf } from '../std/
 import { formatYaml } from '../std/yaml.ts'
 import type { Chart, Files, Metadata } from './chart/chart.ts'
 
-/** What a package has in it, and the folder that all of it lies in. */
+/** An archive's top-level directory name and the files in it. */
 export interface Unpacked {
   readonly name: string
   readonly files: Files
 }
 
-/** `packed` writes one character per byte; an archive that was read as UTF-8 text has escaped bytes instead. */
+/** `packChart` writes one character per byte; an archive that was read as UTF-8 text has escaped bytes instead. */
 const archiveBytes = (text: string): readonly number[] => (text[1] === '\udc8b' ? utf8Bytes(text) : bytesIn(text))
 
 export function unpacked(path: string, content: FileContent): Unpacked {
@@ -50,7 +50,7 @@ export function chartFiles(path: string, content: FileContent): Files {
   return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`${folder}${name}/${inner}`, text]))
 }
 
-/** What stands at the front, and what at the end. */
+/** The files at the start of an archive. Templates, other files and subcharts follow. */
 const FIRST = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
 
 const rank = (path: string): number => {
@@ -59,7 +59,10 @@ const rank = (path: string): number => {
   return path.startsWith('templates/') ? FIRST.length : path.startsWith('charts/') ? FIRST.length + 2 : FIRST.length + 1
 }
 
-/** The package, a letter for each byte. Perhaps it is given another version on the way. */
+/**
+ * Returns the archive as one character per byte. Chart.yaml is rewritten from `metadata`, whose versions flags can
+ * override.
+ */
 export function packed({ raw, metadata }: Pick<Chart, 'raw' | 'metadata'>): string {
   const files = { ...raw, 'Chart.yaml': formatYaml(metadata as unknown as Tree) }
   const members = Object.entries(files)

@@ -1,5 +1,5 @@
 /**
- * What helm prints of releases: as tables, in words, as JSON and YAML.
+ * Prints releases as text, JSON or YAML.
  *
  * Upstream: helm.sh/helm/v4/pkg/cmd (status.go, list.go, history.go), pkg/cli/output
  */
@@ -17,7 +17,7 @@ import type { Work } from './work.ts'
 
 const FORMATS = ['table', 'json', 'yaml']
 
-/** Prints data where `-o` asks for it, and words else. */
+/** Prints structured data for `-o json` and `-o yaml`, otherwise the text. */
 export function printAs(work: Work, data: () => Tree, words: () => string): void {
   const format = work.flags.text('output')
   if (!FORMATS.includes(format))
@@ -52,7 +52,7 @@ export interface Shown {
   readonly withChart?: boolean
   readonly withoutNotes?: boolean
   readonly isDryRun?: boolean
-  /** Between the heading and the tests: values. */
+  /** Extra text after the test results, used for values. */
   readonly more?: string
   readonly withManifest?: boolean
 }
@@ -80,5 +80,5 @@ export function releaseText(release: Release, shown: Shown = {}): string {
   return `${heading.join('\n')}\n${testsText(release)}${shown.more ?? ''}${whole}${notes}`
 }
 
-/** Without the chart, which is long. */
+/** The release without its chart, for structured output. */
 export const releaseData = ({ chart: _chart, ...release }: Release): Tree => release as unknown as Tree

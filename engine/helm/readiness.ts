@@ -1,5 +1,5 @@
 /**
- * Whether an object has become what its spec says, in the words that `--wait` prints when it has not.
+ * Computes an object's readiness like kstatus, with the messages that `--wait` prints.
  *
  * Upstream: github.com/fluxcd/cli-utils/pkg/kstatus/status
  */
@@ -35,7 +35,7 @@ const isTrue = (object: TreeMap, type: string): boolean => conditionOf(object, t
 const count = (object: TreeMap, part: 'spec' | 'status', field: string, otherwise = 0): number =>
   Number(treeAt(object, part, field) ?? otherwise)
 
-/** The first of these steps that has not been taken. */
+/** Returns InProgress with the message of the first unmet check. */
 const firstMissing = (steps: readonly (readonly [is: boolean, message: string])[]): Readiness | undefined => {
   const step = steps.find(([isMissing]) => isMissing)
   return step && progress(step[1])
@@ -110,7 +110,7 @@ function ofReplicaSet(object: TreeMap): Readiness {
   )
 }
 
-/** How long a Pod may look for a node. */
+/** How long a Pod can be unschedulable before it counts as failed. */
 const SCHEDULING = 15_000
 
 function ofPod(object: TreeMap, now: number): Readiness {
@@ -172,7 +172,7 @@ export function readinessOf(object: TreeMap | undefined, now: number): Readiness
   return Object.hasOwn(BY_KIND, kind) ? BY_KIND[kind]!(object, now) : ready('Resource is current')
 }
 
-/** A hook's Pods and Jobs have to come to their end. */
+/** The status of a hook's object. Pods and Jobs must run to completion. */
 export function doneOf(object: TreeMap | undefined): Readiness {
   const [kind, phase] = [object?.kind, treeAt(object, 'status', 'phase')]
   if (object && kind === 'Job') {

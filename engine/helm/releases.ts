@@ -1,8 +1,9 @@
 /**
- * Releases as Helm keeps them: a Secret for each revision, with everything that belongs to it, packed. The real program reads them, too.
+ * Helm's Secrets storage driver: one Secret per release revision, holding the gzipped release in the same format as
+ * Helm.
  *
  * Upstream: helm.sh/helm/v4/pkg/storage, pkg/release/v1
- * Left out: other places than Secrets.
+ * Left out: the other storage drivers (ConfigMaps, SQL, memory).
  */
 import { isRefusal, messageOf } from '../kubectl/refusal.ts'
 import { ask } from '../kubectl/session.ts'
@@ -48,7 +49,7 @@ export interface Release {
     readonly schema: string | null
     readonly files: readonly KeptFile[]
   }
-  /** What somebody set. */
+  /** The user-supplied values. */
   readonly config?: TreeMap
   readonly manifest: string
   readonly hooks?: readonly Hook[]
@@ -77,11 +78,11 @@ const OWNER = 'owner=helm'
 export const secretName = ({ name, version }: Pick<Release, 'name' | 'version'>): string =>
   `sh.helm.release.v1.${name}.v${version}`
 
-/** Base64 twice: once by Helm, once because it stands in a Secret. */
+/** Base64-encoded twice: once by Helm, and once as Secret data. */
 const packed = (release: Release): string =>
   encodeBase64(utf8Bytes(encodeBase64(gzip(utf8Bytes(JSON.stringify(release))))))
 
-/** Undefined for what is no release: anybody may write into a Secret. */
+/** Returns undefined if the data is not a release, since any client can write to the Secret. */
 function unpacked(data: unknown): Release | undefined {
   if (typeof data !== 'string') return undefined
   const bytes = decodeBase64(textOfUtf8(decodeBase64(data)))
@@ -135,7 +136,7 @@ export const told = (release: Release, status: Status, description = release.inf
 export const forget = (work: Work, release: Release): void =>
   void find(work, { method: 'DELETE', path: `${home(release.namespace)}/${secretName(release)}` })
 
-/** All that a namespace has, or every namespace; of one name, or of all. */
+/** Lists the release revisions in a namespace, or in all namespaces if it is undefined. */
 export function releasesIn(work: Work, namespace: string | undefined, selector = ''): readonly Release[] {
   const path = namespace === undefined ? '/api/v1/secrets' : home(namespace)
   const list = find(work, {
@@ -149,7 +150,7 @@ export function releasesIn(work: Work, namespace: string | undefined, selector =
 
 const NOT_FOUND = 'release: not found'
 
-/** Its revisions, the oldest first; a fault where there is none. */
+/** A release's revisions, oldest first. Throws a fault if there are none. */
 export function historyOf(work: Work, namespace: string, name: string): readonly Release[] {
   const found = releasesIn(work, namespace, `name=${name}`)
   return found.length > 0 ? found.toSorted((a, b) => a.version - b.version) : fail(NOT_FOUND)
@@ -158,7 +159,7 @@ export function historyOf(work: Work, namespace: string, name: string): readonly
 export const historyOrNone = (work: Work, namespace: string, name: string): readonly Release[] =>
   releasesIn(work, namespace, `name=${name}`).toSorted((a, b) => a.version - b.version)
 
-/** One revision; the last one for 0. */
+/** Gets one revision. 0 means the latest. */
 export function releaseOf(work: Work, namespace: string, name: string, version = 0): Release {
   if (version === 0) return historyOf(work, namespace, name).at(-1)!
   const path = `${home(namespace)}/${secretName({ name, version })}`

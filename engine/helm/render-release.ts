@@ -1,5 +1,5 @@
 /**
- * From a chart and what somebody set to a release that nobody has installed yet.
+ * Renders a release from a chart and the user's values, without installing it.
  *
  * Upstream: helm.sh/helm/v4/pkg/action/action.go, pkg/cli/values/options.go
  */
@@ -26,13 +26,13 @@ function readText(work: Work, path: string): string {
   return text === undefined ? fail(`open ${path}: no such file or directory`) : String(text)
 }
 
-/** Runs it, and puts words in front of what goes wrong. */
+/** Runs a function and prefixes the message of any fault. */
 export function within<Result>(words: string, run: () => Result): Result {
   const result = orFault(run)
   return isFault(result) ? fail(words + result.fault, result) : result
 }
 
-/** Files first, in their order, and then what stands on the command line. */
+/** Merges the values files in order, then applies the --set flags. */
 export function valuesGiven(work: Work): ValueMap {
   const { flags } = work
   const files = flags.list('values').map((path) => readValues(readText(work, path), `failed to parse ${path}`))
@@ -59,8 +59,6 @@ function jsonTable(line: string): ValueMap {
     return fail(`failed parsing --set-json data JSON: ${line}`)
   }
 }
-
-// ---- what templates may ask --------------------------------------------------------------------
 
 const VERSION = /^v?(\d+)\.(\d+)/
 
@@ -89,7 +87,7 @@ export function capabilitiesWith(version: string, apiVersions: readonly string[]
   }
 }
 
-/** The version that `helm template` takes the cluster for. */
+/** The Kubernetes version that `helm template` assumes. */
 const USUAL = 'v1.36.0'
 
 const aloneWith = (work: Work): Value => {
@@ -124,8 +122,6 @@ export function surroundingsOf(work: Work, asksCluster: boolean): Surroundings {
     lookup: asksCluster ? (...asked) => lookedUp(work, ...asked) : () => ({}),
   }
 }
-
-// ------------------------------------------------------------------------------------------------
 
 export interface Rendered {
   readonly chart: Chart
@@ -164,7 +160,7 @@ export interface Wish {
   readonly surroundings: Surroundings
   readonly withAllNotes?: boolean
   readonly isUnchecked?: boolean
-  /** Gets what came out of the templates when it is no YAML. */
+  /** Receives the rendered output if it is not valid YAML. */
   readonly onUnreadable?: (text: string) => void
 }
 

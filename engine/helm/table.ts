@@ -1,6 +1,10 @@
-/** Tables as Helm prints them: cells are filled up with blanks, and a tab stands between them. Upstream: github.com/gosuri/uitable */
+/**
+ * Formats tables as Helm does: cells are padded with spaces and separated by tabs.
+ *
+ * Upstream: github.com/gosuri/uitable
+ */
 
-/** A line break takes no room, and is kept where a cell is cut off. */
+/** Pads or truncates a cell. Newlines have no width and are preserved. */
 function fitted(text: string, width: number): string {
   if (text.replaceAll('\n', '').length <= width) return text.padEnd(width)
   let end = 0
@@ -10,7 +14,7 @@ function fitted(text: string, width: number): string {
 
 const widest = (cell: string): number => Math.max(...cell.split('\n').map((line) => line.length))
 
-/** A cell of several lines makes a row of several lines. */
+/** A multi-line cell makes the row span several lines. */
 function rowLines(row: readonly string[], widths: readonly number[]): string {
   const cells = row.map((cell, at) => fitted(cell, widths[at]!).split('\n'))
   const count = Math.max(...cells.map((lines) => lines.length))

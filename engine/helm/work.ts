@@ -1,6 +1,6 @@
 /**
- * One run of helm: what was typed, and the cluster and files that it reaches. Whatever goes wrong is thrown as a `Fault` and printed in one
- * place, behind `Error:`.
+ * The context of one helm invocation: its arguments, flags and session. Errors are thrown as a `Fault` and printed in
+ * one place, after `Error:`.
  */
 import type { Progress } from '../kubectl/command.ts'
 import type { Flags, FlagValues } from '../kubectl/flags.ts'
@@ -19,30 +19,30 @@ export interface Work {
   readonly flags: FlagValues
 }
 
-/** It looks again later, and remembers this until then. */
+/** The result of a command that is still running: its saved state and the delay until it is resumed. */
 export interface Waits {
   readonly waits: Progress
   readonly lookAgainAfter: Millis
 }
 
-/** Done at once, or perhaps not yet. */
+/** A command finishes immediately or returns a continuation. */
 type Run = ((work: Work) => void) | ((work: Work) => Waits | undefined)
 
 export interface HelmCommand {
   readonly name: string
   readonly aliases?: readonly string[]
-  /** What follows the name on the usage line. */
+  /** The argument synopsis that follows the name in the usage line. */
   readonly usage: string
   readonly short: string
   readonly flags: Flags
-  /** How many arguments it takes: at least, and at most. */
+  /** The minimum and maximum number of arguments. */
   readonly takes: readonly [least: number, most: number]
   readonly commands?: readonly HelmCommand[]
   readonly run?: Run
   readonly follow?: (work: Work, progress: Progress) => Waits | undefined
 }
 
-/** Go's log/slog, as text. */
+/** Logs in the text format of Go's log/slog. */
 export function log(
   { session }: Work,
   level: 'WARN' | 'ERROR',
@@ -58,7 +58,7 @@ export const faultOf = (refusal: Refusal): Fault => ({
   fault: refusal.by === 'network' ? `kubernetes cluster unreachable: ${refusal.message}` : messageOf(refusal),
 })
 
-/** The answer of the server; undefined where there is nothing of that name. */
+/** Sends a request and returns the object. Returns undefined on NotFound and throws a fault on other errors. */
 export function find(work: Work, question: Question): TreeMap | undefined {
   const answer = ask(work.session, question)
   if (!isRefusal(answer)) return answer
@@ -70,5 +70,5 @@ export function namespaceOf({ session, flags }: Work): string {
   return isRefusal(connection) ? fail(messageOf(connection)) : flags.text('namespace') || connection.namespace
 }
 
-/** As releases keep it: with as many digits as it needs. */
+/** The current time in the format that releases store, without trailing zeros. */
 export const instantText = ({ session }: Work): string => formatTime('2006-01-02T15:04:05.999Z', session.client.nowUnix)

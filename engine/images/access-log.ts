@@ -1,4 +1,4 @@
-/** The lines that nginx and many other servers write about each request. */
+/** Access log lines in the combined log format, as nginx and many other servers write them. */
 
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { headerOf } from '../std/http.ts'

@@ -1,8 +1,9 @@
 /**
- * `tar`, which is how `kubectl cp` gets files into a container and out. An archive is bytes; here each is one character of a text.
+ * The `tar` command, which `kubectl cp` uses to copy files into and out of a container. Archives are binary strings
+ * with one character per byte.
  *
  * Upstream: busybox 1.36, GNU tar 1.34, POSIX ustar
- * Left out: other compression than gzip's, owners and times of members, devices.
+ * Left out: compression other than gzip, member owners and timestamps, device files.
  */
 import { absolutePath, afterInput, type Command, type CommandHost, type Finished } from '../shell/command.ts'
 import { joinLines, readArguments } from '../shell/commands/arguments.ts'
@@ -31,11 +32,11 @@ interface Asked {
   readonly directory: string
   readonly isTelling: boolean
   readonly isZipped: boolean
-  /** What is unpacked is printed. */
+  /** `-O`: extract to stdout. */
   readonly isPrinted: boolean
   readonly names: readonly string[]
   readonly excluded: readonly string[]
-  /** So many folders at the beginning of each name are left off. */
+  /** `--strip-components` */
   readonly stripped: number
 }
 
@@ -45,7 +46,10 @@ const DOES = [
   ['t', 'list'],
 ] as const
 
-/** `!` and `/` stand for options without a letter. Times and owners are not kept, so there is nothing to be said of them. */
+/**
+ * `!` and `/` are placeholders for options that have no short form. Options about timestamps and owners are accepted
+ * and ignored.
+ */
 const GRAMMAR = {
   flags: 'cxtvzOmpo',
   values: 'fC!/',
@@ -69,14 +73,17 @@ const GRAMMAR = {
 const MODELLED =
   'tar: kubefold supports only -c, -x and -t, with -f, -C, -v, -z, -O, --exclude and --strip-components\n'
 
-/** `tar xfz FILE`: a first word without a hyphen is letters, whose values follow in their order. */
+/**
+ * Rewrites the traditional syntax (`tar xfz FILE`), where option values follow in the order of the letters, to short
+ * options.
+ */
 function withHyphens([name = '', first = '', ...rest]: readonly string[]): readonly string[] {
   if (first.startsWith('-')) return [name, first, ...rest]
   const options = [...first].flatMap((letter) => [`-${letter}`, ...rest.splice(0, 'fC'.includes(letter) ? 1 : 0)])
   return [name, ...options, ...rest]
 }
 
-/** Undefined where something else is asked than is modelled. */
+/** Returns undefined for unsupported arguments. */
 function askedOf({ argv, directory }: CommandHost): Asked | undefined {
   const read = readArguments(withHyphens(argv), GRAMMAR)
   if (typeof read === 'string') return undefined
@@ -97,7 +104,7 @@ function askedOf({ argv, directory }: CommandHost): Asked | undefined {
   )
 }
 
-/** A pattern may stand for any folder or file on the way to a member. */
+/** A pattern may match any component of the member's path. */
 const isExcluded = ({ excluded }: Asked, name: string): boolean =>
   excluded.some((pattern) => matchesPattern(`/${name}/`, `*/${pattern}/*`))
 
@@ -114,7 +121,7 @@ function makeParents(files: FileTree, path: string): void {
 const cannotOpen = (name: string, { problem }: FileProblemFound): string =>
   `tar: can't open '${name}': ${PROBLEM_WORDS[problem]}\n`
 
-/** What went wrong with one member, if anything did. */
+/** Extracts one member. Returns an error message, or an empty string on success. */
 function extract(files: FileTree, { directory, stripped }: Asked, { name, mode, kind, bytes }: Member): string {
   const parts = name.split('/').filter(Boolean).slice(stripped)
   if (parts.length === 0) return ''
@@ -126,7 +133,7 @@ function extract(files: FileTree, { directory, stripped }: Asked, { name, mode, 
   return found ? cannotOpen(name, found) : ''
 }
 
-/** A file, or a folder and all below it. */
+/** Archives a file, or a directory recursively. */
 function packed(files: FileTree, asked: Asked, path: string, name: string): string {
   if (isExcluded(asked, name)) return ''
   const node = files.stat(path)
@@ -152,13 +159,11 @@ function create(files: FileTree, asked: Asked): Finished {
   return { out, err: removed + lost, ...(lost && { code: 1 }) }
 }
 
-/** Whoever unpacks sees by itself whether there is something to unzip. */
+/** Detects gzip by its magic number, as tar does on extraction. */
 function unzipped(archive: string): string {
   const bytes = bytesOf(archive)
   return lettersFor(isGzip(bytes) ? (gunzip(bytes) ?? []) : bytes)
 }
-
-// ---- the command ----
 
 type Holder = Pick<ProgramHost, 'files'>
 
@@ -180,7 +185,7 @@ function unpack(files: FileTree, asked: Asked, members: readonly Member[]): Fini
   return { ...(asked.isTelling && { out: listOf(members) }), err, ...(err && { code: 1 }) }
 }
 
-/** Unpacks the members that are named, or all. */
+/** Unpacks the named members, or all members if none are named. */
 function unpackNamed(files: FileTree, asked: Asked, archive: string): Finished {
   const { names } = asked
   const all = membersOf(unzipped(archive))

@@ -1,11 +1,11 @@
-/** Whoever asks for names in a container: by the file that says which servers to ask, and where to look. */
+/** Shared code for DNS clients in a container: access to /etc/resolv.conf and reverse lookup names. */
 import { parseResolvConf, type ResolverConfig } from './dns/resolver.ts'
 import { type FileTree, isProblem } from './file-tree.ts'
 import type { ProgramHost } from './program.ts'
 
 export type Asker = Pick<ProgramHost, 'ask'> & { readonly files: () => Pick<FileTree, 'read'> }
 
-/** What a file holds; nothing where there is none. */
+/** Returns the content of a file, or an empty string if it cannot be read. */
 export function fileText({ files }: Pick<Asker, 'files'>, path: string): string {
   const text = files().read(path)
   return isProblem(text) ? '' : text
@@ -14,5 +14,5 @@ export function fileText({ files }: Pick<Asker, 'files'>, path: string): string 
 export const resolverConfig = (host: Pick<Asker, 'files'>): ResolverConfig =>
   parseResolvConf(fileText(host, '/etc/resolv.conf'))
 
-/** The name that an address is asked for by. */
+/** The name to query for the PTR record of an IPv4 address. */
 export const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa.`

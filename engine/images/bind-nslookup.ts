@@ -1,9 +1,9 @@
 /**
- * `nslookup` where dig is too. It goes through the search list until there is such a name, and says only how that ended; that of busybox
- * tells of every question.
+ * BIND's `nslookup`, used in images that also have dig. It walks the search list and prints only the final result,
+ * whereas the busybox version prints every query.
  *
  * Upstream: BIND 9.18's nslookup
- * Left out: its own prompt, options other than `-type`.
+ * Left out: interactive mode, options other than `-type`.
  */
 
 import type { Finished } from '../shell/command.ts'
@@ -40,7 +40,7 @@ const textOf = ({ answer }: Answer): string => answer.map(recordText).join('')
 interface Wanted {
   readonly name: string
   readonly server: string | undefined
-  /** Nothing was said of it: both kinds of addresses are asked for. */
+  /** When undefined, both A and AAAA records are queried. */
   readonly type: RecordType | undefined
 }
 
@@ -52,11 +52,11 @@ function wantedOf(argv: readonly string[]): Wanted {
 
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/
 
-/** Where a name leads that is only another name for something. */
+/** The target at the end of the CNAME chain. */
 const endOf = ({ answer }: Answer, name: string): string =>
   answer.filter(({ type }) => type === 'CNAME').at(-1)?.data ?? name
 
-/** A name with enough dots is taken as it is, and nothing else is tried. */
+/** A name with at least `ndots` dots is queried as is, without the search list. */
 function namesFor(name: string, config: ResolverConfig): readonly string[] {
   const [first = '', ...others] = candidates(name, config)
   return first === absolute(name) ? [first] : [first, ...others]
@@ -64,7 +64,7 @@ function namesFor(name: string, config: ResolverConfig): readonly string[] {
 
 type Ask = (query: Query) => Answer | undefined
 
-/** The first name that exists, or the last that does not. */
+/** Returns the first response that is not NXDOMAIN, or else the last one. */
 function firstFound(ask: Ask, names: readonly string[], type: RecordType): readonly [string, Answer | undefined] {
   for (const name of names) {
     const answer = ask({ name, type })
@@ -73,7 +73,7 @@ function firstFound(ask: Ask, names: readonly string[], type: RecordType): reado
   return ['', undefined]
 }
 
-/** What is said of a name that exists. Addresses of the newer kind are asked for when those of the older have come. */
+/** Formats the result for an existing name. The AAAA query follows the A response. */
 function found(ask: Ask, { name, type }: Wanted, full: string, answer: Answer): string {
   const source = answer.flags.includes('aa') ? '' : 'Non-authoritative answer:\n'
   const end = endOf(answer, full)

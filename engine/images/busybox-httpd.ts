@@ -1,9 +1,8 @@
 /**
- * busybox's web server: it shows the files of a directory, and nothing else. Without `-f` it goes into the background, and a container has
- * nothing left to run.
+ * busybox `httpd`, a static file server. Without `-f` it daemonizes, so the container's main process exits.
  *
  * Upstream: busybox 1.36 (networking/httpd.c)
- * Left out: passwords, programs that make pages, its configuration.
+ * Left out: authentication, CGI, httpd.conf.
  */
 
 import type { HttpResponse } from '../std/http.ts'

@@ -1,9 +1,9 @@
-/** Programs that one speaks with line by line: a client of a database shows a prompt, and answers. */
+/** A read-eval-print loop for line-oriented programs such as database clients. */
 import { END_OF_INPUT } from '../std/control-keys.ts'
 import type { Program, ProgramHost, ProgramOutput } from './program.ts'
 
 export interface Speaker<State> {
-  /** What it is told by its arguments: a state to go on from, or all there was to do. */
+  /** Handles the arguments. Returns the initial state, or the final output of a non-interactive run. */
   readonly begin: (host: ProgramHost) => { readonly state: State; readonly says?: string } | ProgramOutput
   readonly prompt: (state: State, host: ProgramHost) => string
   readonly hear: (state: State, line: string, host: ProgramHost) => readonly [State, ProgramOutput]
@@ -11,11 +11,11 @@ export interface Speaker<State> {
 
 export interface Talk<State> {
   readonly state: State
-  /** What was typed since the last line break. */
+  /** Input received since the last newline. */
   readonly unfinished: string
 }
 
-/** Nobody who pipes lines into it wants to read prompts. */
+/** Prompts are printed only on a TTY. */
 const shown = <State>({ prompt }: Speaker<State>, state: State, host: ProgramHost): string =>
   host.isAtTerminal ? prompt(state, host) : ''
 
@@ -34,7 +34,7 @@ function listen<State>(
     const [next, output] = speaker.hear(state, line, host)
     state = next
     stdout += output.stdout ?? ''
-    // A terminal shows everything in the order in which it was said.
+    // A TTY interleaves stdout and stderr.
     if (host.isAtTerminal) stdout += output.stderr ?? ''
     else stderr += output.stderr ?? ''
     if (output.exit !== undefined) return [talk, { stdout, stderr, exit: output.exit }]

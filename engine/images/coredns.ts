@@ -1,12 +1,12 @@
 /**
- * CoreDNS as a program: it listens for questions and says whether it is well. What it answers to a question is worked out by
- * the room `dns`, from what CoreDNS has seen of the cluster.
+ * The CoreDNS process: it opens its ports and serves /health and /ready. The `dns` module resolves queries from
+ * CoreDNS's view of the cluster.
  */
 import { plain, serving } from './web-server.ts'
 
 const ANSWERS: Readonly<Record<string, string>> = { '/health': 'OK', '/ready': 'OK' }
 
-/** What it says when it starts. */
+/** The startup log. */
 export const BANNER = '.:53\nCoreDNS-1.13.1\nlinux/amd64, go1.25.2, 1db4568\n'
 
 export const coredns = serving({

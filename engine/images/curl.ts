@@ -1,9 +1,9 @@
 /**
- * curl: shows what a server answers, its headers with -i and -I, the whole conversation with -v, and a summary with -w. Failures are
- * numbered, and scripts look at the numbers.
+ * The `curl` command, including response headers (-i, -I), the verbose trace (-v), redirects (-L) and `--write-out`.
+ * Exit codes match curl's, because scripts depend on them.
  *
  * Upstream: curl 7.88
- * Left out: redirects, uploads of files, several addresses, the progress meter; a server that knows no TLS answers https as well.
+ * Left out: file uploads, multiple URLs, the progress meter. A server without TLS also responds to https.
  */
 import { absolutePath, type Command, type CommandHost, type Finished } from '../shell/command.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
@@ -23,7 +23,7 @@ import {
 import { type FetchFailure, isFetchFailure } from './program.ts'
 import { certificateLines, mistrustOf } from './trust.ts'
 
-/** Options that take a value, by their letter; null: there is no letter. */
+/** Options that take a value, mapped to their short form or null. */
 const WITH_VALUE: Readonly<Record<string, string | null>> = {
   cacert: null,
   cert: 'E',
@@ -69,14 +69,14 @@ const longNameOf = (options: Readonly<Record<string, string | null>>, letter: st
   Object.keys(options).find((name) => options[name] === letter)
 
 interface Options {
-  /** What was said for an option, the last of several; empty for those without a value. */
+  /** The last value given for each option; an empty string for boolean options. */
   readonly values: ReadonlyMap<string, string>
   readonly headers: readonly string[]
   readonly urls: readonly string[]
   readonly problem?: string
 }
 
-/** `-sSo /dev/null` is `--silent --show-error --output /dev/null`. */
+/** Expands short options: `-sSo /dev/null` becomes `--silent --show-error --output /dev/null`. */
 function spelledOut(argument: string): readonly string[] {
   if (!/^-[^-]/.test(argument)) return [argument]
   const words: string[] = []
@@ -128,7 +128,7 @@ function requestOf({ values, headers }: Options, url: Url, certificate: string |
   return certificate ? { ...request, certificate } : request
 }
 
-/** What it shows of itself, for which it must have the key, too; it may lie in the same file. */
+/** Loads the client certificate. The private key must be readable too and may be in the same file. */
 function ownCertificate({ values }: Options, { files, directory }: CommandHost): string | Finished | undefined {
   const [shown, key = shown] = [values.get('cert'), values.get('key')]
   if (shown === undefined) return undefined
@@ -144,7 +144,7 @@ function ownCertificate({ values }: Options, { files, directory }: CommandHost):
   return certificate
 }
 
-/** What -v tells on standard error. */
+/** The trace that -v writes to stderr. */
 function conversation(
   request: HttpRequest,
   url: Url,
@@ -183,7 +183,7 @@ const REASONS: Readonly<Record<string, string>> = {
   timeout: 'Connection timed out',
 }
 
-/** `%{http_code}` and its like; what is not known here is empty, as unknown names are in life. */
+/** Expands `--write-out` variables such as `%{http_code}`. Unknown variables are empty, as in real curl. */
 function summary(format: string, known: Readonly<Record<string, string>>): string {
   return format
     .replace(/%\{(\w+)\}/g, (_whole, name: string) => known[name] ?? '')
@@ -198,13 +198,12 @@ function problemOf({ host, port }: Url, { error, why }: FetchFailure, waited: Mi
   return { err: `curl: (${code}) ${words}\n`, code }
 }
 
-/** What is printed and what is put into a file. */
 function notSaved(target: string, failure: string): Finished {
   const warning = `Warning: Failed to open the file ${target}: ${failure}\n`
   return { err: `${warning}curl: (23) Failure writing output to destination\n`, code: 23 }
 }
 
-/** The head of an answer, for who asked to see it. */
+/** The response headers, if -i or -I is set. */
 const headText = ({ values }: Options, answer: HttpResponse, { now }: CommandHost): string =>
   values.has('include') || values.has('head')
     ? headLines(answer, now())
@@ -226,10 +225,10 @@ function answered(options: Options, url: Url, answer: HttpResponse, command: Com
   return failed ? notSaved(target, failed.failure) : {}
 }
 
-/** `-s` keeps curl silent about what went wrong, unless `-S` is there too. */
+/** `-s` suppresses error messages unless `-S` is also set. */
 const isSilent = ({ values }: Options): boolean => values.has('silent') && !values.has('show-error')
 
-/** Why it does not go on; undefined when it trusts the server, or was told not to care. */
+/** Returns the TLS verification error, or undefined if the server is trusted or `--insecure` is set. */
 function mistrusts(
   { values }: Options,
   { isSecure, host }: Url,
@@ -253,7 +252,7 @@ how to fix it, please visit the web page mentioned above.
   code: 60,
 })
 
-/** The server took the call, and thinks for longer than curl waits. */
+/** Fails if the server accepted the connection but responds after `--max-time`. */
 function tooLate({ values }: Options, { after = 0 }: HttpResponse): Asked | undefined {
   const limit = seconds(Number(values.get('max-time') ?? Number.POSITIVE_INFINITY))
   if (after <= limit) return undefined
@@ -274,7 +273,7 @@ function fetched(options: Options, url: Url, answer: HttpResponse | FetchFailure
   return { ...problemOf(url, answer, delay, late), delay }
 }
 
-/** `--resolve HOST:PORT:ADDRESS`: nobody is asked for this name. */
+/** Applies `--resolve HOST:PORT:ADDRESS`, which bypasses DNS. */
 function dialled({ values }: Options, { host, port }: Url): string {
   const known = `${host}:${port}:`
   const given = values.get('resolve')
@@ -283,14 +282,13 @@ function dialled({ values }: Options, { host, port }: Url): string {
 
 const HELP = "curl: try 'curl --help' or 'curl --manual' for more information\n"
 
-/** Where an answer sends whoever follows (`-L`); a path alone is one of the same server. */
+/** The redirect target with `-L`. A bare path refers to the same server. */
 function nextUrl({ values }: Options, url: Url, answer: HttpResponse | FetchFailure): Url | undefined {
   if (!values.has('location') || isFetchFailure(answer) || answer.code < 300 || answer.code > 399) return undefined
   const place = answer.headers?.find(([name]) => name === 'Location')?.[1]
   return place?.startsWith('/') ? { ...url, path: place } : urlOf(place)
 }
 
-/** As often curl follows. */
 const MOST_HOPS = 50
 
 export const curl: (host: Caller) => Command = asking((host, command) => {

@@ -1,8 +1,8 @@
 /**
- * `dig` and `getent hosts` in a container: what the name server answers, in full or in short, and which address a name has here.
+ * `dig` and `getent hosts` in a container.
  *
  * Upstream: BIND 9.18's dig, musl's getent
- * Left out: several questions at once, other databases than `hosts`.
+ * Left out: multiple queries in one call, databases other than `hosts`.
  */
 
 import type { CommandHost, Finished } from '../shell/command.ts'
@@ -78,7 +78,7 @@ export function dig(host: Asker, command: CommandHost): Finished {
 
 const SILENCE: Answer = { rcode: 'SERVFAIL', flags: [], answer: [], authority: [], additional: [] }
 
-/** The address behind a name, as a program finds it that does not care how. */
+/** Resolves a name to its first IP address through the search list. */
 export function addressOf(host: Asker, name: string): string | undefined {
   const config = resolverConfig(host)
   const ask = (query: Query): Answer => host.ask?.(config.nameservers[0] ?? '', query) ?? SILENCE
@@ -87,7 +87,7 @@ export function addressOf(host: Asker, name: string): string | undefined {
 
 const NOT_FOUND = 2
 
-/** The file of hosts comes before the name server. */
+/** /etc/hosts takes precedence over DNS. */
 export function getent(host: Asker, { argv }: CommandHost): Finished {
   const [, database, name = ''] = argv
   if (database !== 'hosts') return { err: `getent: kubefold supports only the database "hosts"\n`, code: 1 }

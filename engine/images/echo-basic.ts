@@ -1,9 +1,9 @@
 /**
- * The echo server with which Gateway API is shown and tested: it answers with what it was asked, and who it is. Whoever wants to know what a
- * proxy changes on the way sees it here.
+ * The Gateway API conformance echo server. It responds with the request it received and its own Pod identity, which
+ * shows what a proxy changed.
  *
  * Upstream: sigs.k8s.io/gateway-api, conformance/echo-basic
- * Left out: TLS, HTTP/2, gRPC, web sockets, failures on demand.
+ * Left out: TLS, HTTP/2, gRPC, WebSockets, failure injection.
  */
 import { parseDuration } from '../std/duration.ts'
 import { type HttpRequest, type HttpResponse, headerOf, pathOf, queryOf } from '../std/http.ts'
@@ -12,7 +12,7 @@ import { plain, serving } from './web-server.ts'
 
 const portOf = (host: ProgramHost): string => environmentOf(host, 'HTTP_PORT') || '3000'
 
-/** As Go writes names of headers: `X-Forwarded-For`. */
+/** Go's canonical header form: `X-Forwarded-For`. */
 const canonical = (name: string): string =>
   name.toLowerCase().replace(/(^|-)([a-z])/g, (_, dash, letter) => dash + letter.toUpperCase())
 

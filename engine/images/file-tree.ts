@@ -1,9 +1,11 @@
 /**
- * The files a container sees: its image's, its own, and the volumes mounted into it, as one tree. Each of them is a persistent map
- * from path to node, so a container that never writes costs nothing and an emptyDir shared by two containers is
- * one map. A process borrows the tree for one input; what it changed is put back by the runtime.
+ * A container's file system: the image, the writable layer and the mounted volumes as one tree. Each mount is a
+ * persistent map from path to node, so a container that never writes costs no memory and an emptyDir shared by two
+ * containers is one map. A process mutates the tree while it handles one input, and the runtime stores the changes
+ * afterwards.
  *
- * Left out: hard links, devices, access times, quotas. Permissions to write are enforced, those to read are only shown.
+ * Left out: hard links, devices, access times, quotas. Write permissions are enforced; read permissions are only
+ * displayed.
  */
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
@@ -14,14 +16,14 @@ export interface FileNode {
   readonly mode: number
   readonly uid: number
   readonly gid: number
-  /** A file's text, or where a link points. */
+  /** The content of a file or the target of a symlink. */
   readonly text: string
   readonly modified: Millis
-  /** Bytes, when a file stands for more than its text. */
+  /** The reported size in bytes, if it differs from the length of `text`. */
   readonly size?: number
 }
 
-/** Absolute path → node. `/` itself is always there. */
+/** Absolute path → node. `/` always exists. */
 export type Files = Sorted<FileNode>
 
 export const noFiles: Files = emptySorted()
@@ -53,14 +55,14 @@ export const link = (target: string, modified = 0): FileNode => ({
   modified,
 })
 
-/** A part of the tree that comes from elsewhere. `at` has no slash at its end; the root is ''. */
+/** A mount point. `at` has no trailing slash; the root is ''. */
 export interface Mount {
   readonly at: string
   files: Files
   readonly readOnly: boolean
-  /** What `/proc/mounts` says: overlay, ext4, tmpfs. */
+  /** The type in `/proc/mounts`: overlay, ext4, tmpfs. */
   readonly fileSystem: string
-  /** Whose files these are, for the runtime to put them back. */
+  /** Identifies where the runtime stores changes to these files. */
   readonly source: string
   /** A single file is mounted, not a directory. */
   readonly single?: true
@@ -68,10 +70,10 @@ export interface Mount {
 
 export type FileProblem = 'ENOENT' | 'ENOTDIR' | 'EISDIR' | 'EROFS' | 'EEXIST' | 'ENOTEMPTY' | 'EBUSY' | 'EACCES'
 
-/** What a process may do with files. Paths are absolute. */
+/** The file operations available to a process. Paths are absolute. */
 export interface FileTree {
   readonly stat: (path: string) => FileNode | undefined
-  /** As `stat`, but of a link itself. */
+  /** Like `stat`, but does not follow a final symlink. */
   readonly lstat: (path: string) => FileNode | undefined
   readonly read: (path: string) => string | FileProblemFound
   readonly list: (path: string) => readonly string[] | FileProblemFound
@@ -106,7 +108,7 @@ export const parentOf = (path: string): string => path.slice(0, Math.max(0, path
 /** All directories above a path, from the top, and the path itself. */
 export const ancestors = (path: string): readonly string[] => (path === '' ? [] : [...ancestors(parentOf(path)), path])
 
-/** The files with one more, and the directories that lead to it. */
+/** Adds a text file and its parent directories. */
 export const withText = (files: Files, [path, text]: readonly [path: string, text: string]): Files =>
   setSorted(
     ancestors(parentOf(path)).reduce((all, part) => setSorted(all, part, directory()), files),
@@ -138,7 +140,7 @@ const mountParent = (mounts: readonly Mount[], path: string): FileNode | undefin
 
 const MOST_LINKS = 20
 
-/** The path without links in it, or undefined if a link leads nowhere in the end. */
+/** Resolves symlinks in a path. Returns undefined for a symlink loop. */
 export function resolved(mounts: readonly Mount[], path: string, followLast: boolean): string | undefined {
   let current = ''
   let rest = normalPath(path).split('/').slice(1)
@@ -187,7 +189,7 @@ function takeAway(mounts: readonly Mount[], path: string, node: FileNode): FileP
   return undefined
 }
 
-/** Whose a new file is. */
+/** The identity that owns new files and is checked for write permission. */
 export interface Owner {
   readonly uid: number
   readonly gid: number
@@ -196,17 +198,20 @@ export interface Owner {
 
 const ROOT_OWNER: Owner = { uid: 0, gid: 0 }
 
-/** What is made in such a directory belongs to the directory's group. */
+/** The setgid bit: new entries inherit the directory's group. */
 const SET_GROUP = 0o2000
 
-/** Whoever is not root may write what its permissions say. A volume of which nothing is known is open to all. */
+/** Checks the write permission bits; root bypasses them. A volume root without its own node is writable by everyone. */
 function mayWrite({ at }: Mount, node: FileNode, { uid, gid, groups = [] }: Owner): boolean {
   if (uid === 0 || (node === ROOT && at !== '')) return true
   if (uid === node.uid) return (node.mode & 0o200) !== 0
   return (node.mode & (gid === node.gid || groups.includes(node.gid) ? 0o020 : 0o002)) !== 0
 }
 
-/** A tree over mounts, which it changes; the first mount is the root. Longer paths win. */
+/**
+ * Creates a tree that mutates `mounts` in place. The first mount is the root, and the longest matching mount point
+ * wins.
+ */
 export function fileTree(mounts: readonly Mount[], now: () => Millis, owner: Owner = ROOT_OWNER): FileTree {
   const owned = (node: FileNode, parent: FileNode): FileNode => ({
     ...node,

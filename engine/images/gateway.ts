@@ -1,9 +1,9 @@
 /**
- * The program in the Pods of a Gateway: a web server at the ports of its listeners, which passes each request on as the routes say that hang on
- * them. `--gateway=NAMESPACE/NAME` says whose it is, `--http=80` and `--https=443` where it listens.
+ * The data plane of a Gateway: a reverse proxy on the listeners' ports that routes requests by the attached HTTPRoutes.
+ * `--gateway=NAMESPACE/NAME` selects the Gateway; `--http=80` and `--https=443` set the ports.
  *
  * Upstream: sigs.k8s.io/gateway-api, apis/v1/httproute_types.go
- * Left out: 421 for a connection that is used for another host than it was opened for.
+ * Left out: 421 Misdirected Request for a connection that is reused for another host.
  */
 import type { View } from '../client/controller.ts'
 import { answered, filtered, redirected } from '../controllers/gateway/filters.ts'
@@ -32,7 +32,7 @@ import type { ProgramHost } from './program.ts'
 const valuesOf = ({ argv }: ProgramHost, flag: string): readonly string[] =>
   argv.flatMap((word) => (word.startsWith(`--${flag}=`) ? [word.slice(flag.length + 3)] : []))
 
-/** By chance, each as often as its weight says. */
+/** Picks a backend at random, in proportion to its weight. */
 function drawn(backends: readonly BackendReference[], chance: number): BackendReference | undefined {
   const all = backends.reduce((sum, { weight = 1 }) => sum + weight, 0)
   let left = chance * all
@@ -42,13 +42,13 @@ function drawn(backends: readonly BackendReference[], chance: number): BackendRe
   })
 }
 
-/** The shortest of its timeouts; nothing, or zero, is none. */
+/** The shorter of the rule's two timeouts. Zero or unset means no timeout. */
 function patienceOf({ timeouts = {} }: RouteRule): Millis {
   const times = [timeouts.request, timeouts.backendRequest].map((text) => parseDuration(text ?? '0') as number)
   return Math.min(...times.map((time) => time || Number.POSITIVE_INFINITY))
 }
 
-/** The answer of a backend, or why there is none. */
+/** Proxies the request to the backend Service, or returns an error response. */
 function askBackend(
   view: View,
   route: HttpRoute,
@@ -64,7 +64,7 @@ function askBackend(
   return typeof servers === 'string' ? problem(503, servers) : passTo(servers, request, host, patience)
 }
 
-/** Nobody waits for what these answer. */
+/** Applies RequestMirror filters. Responses to mirrored requests are ignored. */
 function copy(view: View, route: HttpRoute, filters: readonly Filter[], request: HttpRequest, host: ProgramHost): void {
   for (const [at, { requestMirror }] of filters.entries()) {
     if (!requestMirror) continue
@@ -96,7 +96,7 @@ function answerBy(view: View, gateway: Gateway, listener: Listener, request: Htt
   return shared(request, answered(answer, filters), filters)
 }
 
-/** What a client of TLS is shown first: the certificate of the listener for the name that it dialled. */
+/** The certificate of the listener that matches the client's SNI name. */
 function certificateAt(view: View, gateway: Gateway, port: number, request: HttpRequest): string | undefined {
   const dialled = withoutPort(request.dialled ?? request.local)
   const listener =

@@ -1,8 +1,8 @@
 /**
- * How a program that speaks gRPC says whether it is well: the one call that kubelets make.
+ * The gRPC health check that the kubelet calls for gRPC probes.
  *
  * Upstream: grpc.health.v1.Health
- * Left out: everything else that is said over gRPC.
+ * Left out: all other gRPC methods.
  */
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 
@@ -20,6 +20,6 @@ export const healthy = (health: Health = 'SERVING'): HttpResponse => ({
   body: health,
 })
 
-/** Undefined: whoever answered does not speak gRPC. */
+/** Returns undefined if the response is not a gRPC response. */
 export const healthIn = ({ headers = [], body }: HttpResponse): string | undefined =>
   headers.some(([name]) => name === STATUS) ? body : undefined

@@ -1,6 +1,6 @@
 /**
- * The guestbook's web page: it shows what people wrote, and sends what they write to the redis leader; it reads from the
- * followers, so both Services have to work.
+ * The frontend of the guestbook tutorial. It writes to redis-leader and reads from redis-follower, so both Services
+ * must work.
  */
 
 import type { HttpRequest, HttpResponse } from '../std/http.ts'

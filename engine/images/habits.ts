@@ -1,8 +1,10 @@
-/** What programs use of a machine: while they wait, and for each request that they answer. About as much as the real ones. */
+/**
+ * Typical CPU and memory usage of each program, when idle and per request. The values approximate the real programs.
+ */
 import type { Millis } from '../std/time.ts'
 
 interface Habit {
-  /** Thousandths of a processor. */
+  /** Idle CPU usage in millicores. */
   readonly idle: number
   readonly mebibytes: number
   readonly request?: Millis
@@ -31,5 +33,5 @@ const HABITS: Readonly<Record<string, Habit>> = {
 
 export const habitOf = (program: string): Habit => HABITS[program] ?? USUAL
 
-/** How long a processor is busy with one request. */
+/** The CPU time that one request takes. */
 export const workFor = (program: string): Millis => habitOf(program).request ?? USUAL_REQUEST

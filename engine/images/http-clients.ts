@@ -1,10 +1,10 @@
 /**
- * What people ask a Service with, in a container and at the learner's own terminal: what such clients have in common, and wget. How long a
- * failure takes says as much as its words: a refusal comes at once, an address that nobody has after seconds, a packet that was dropped
- * after minutes.
+ * Shared code for HTTP clients in containers and in the user's terminal, and busybox `wget`. The time to failure is a
+ * diagnostic: a refused connection fails at once, an unreachable address after seconds, and dropped packets after
+ * minutes.
  *
  * Upstream: busybox 1.36
- * Left out: redirects, uploads of files; a server that knows no TLS answers https as well.
+ * Left out: redirects in wget, file uploads. A server without TLS also responds to https.
  */
 import { absolutePath, type Command, type CommandHost, type CommandOutput, type Finished } from '../shell/command.ts'
 import { dateText } from '../shell/commands/time.ts'
@@ -12,7 +12,7 @@ import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import { type FetchFailure, isFetchFailure, type ProgramHost } from './program.ts'
 
-/** Why nobody could be reached, as programs written in Go say it. */
+/** Dial errors as Go's net package formats them. */
 export const DIALLED: Readonly<Record<FetchFailure['error'], string>> = {
   refused: 'connect: connection refused',
   unreachable: 'connect: no route to host',
@@ -20,7 +20,7 @@ export const DIALLED: Readonly<Record<FetchFailure['error'], string>> = {
   'no-such-host': 'no such host',
 }
 
-/** Behind what the program itself says. */
+/** Formats kubefold's explanation as a suffix to the program's own error. */
 export const explained = (why: string | undefined): string => (why === undefined ? '' : ` (${why})`)
 
 export interface Url {
@@ -48,7 +48,7 @@ export function urlOf(text: string | undefined): Url | undefined {
 
 type Headers = HttpRequest['headers']
 
-/** A client's own headers, and those that it was told to send (`Host: shop.example`) in their place or behind them. */
+/** Merges the client's default headers with user-supplied lines (`Host: shop.example`), which override them. */
 function withHeaders(own: Headers, lines: readonly string[]): Headers {
   const named = lines.map((line) => {
     const [name = '', ...value] = line.split(':')
@@ -58,9 +58,9 @@ function withHeaders(own: Headers, lines: readonly string[]): Headers {
 }
 
 interface Sending extends Pick<HttpRequest, 'method' | 'body'> {
-  /** The client's own, behind `Host`. */
+  /** The client's default headers, sent after `Host`. */
   readonly headers: Headers
-  /** Headers that it was told to send. */
+  /** User-supplied header lines. */
   readonly lines: readonly string[]
 }
 
@@ -74,7 +74,7 @@ export const requestTo = (url: Url, { method, body, headers, lines }: Sending): 
   isSecure: url.isSecure,
 })
 
-/** Where a request went. */
+/** The IP address that the request was sent to. */
 export const addressOf = ({ host }: Url, answer: HttpResponse | FetchFailure): string =>
   answer.address ?? (host === 'localhost' ? '127.0.0.1' : host)
 
@@ -88,7 +88,7 @@ function wgetRequest(url: Url, argv: readonly string[]): HttpRequest {
   })
 }
 
-/** The value of an option that is written together or apart: `-O-`, `-O -`, `-qO-`. */
+/** The value of a short option, attached or separate: `-O-`, `-O -`, `-qO-`. */
 export function optionValue(argv: readonly string[], letter: string): string | undefined {
   for (const [i, arg] of argv.entries()) {
     const match = new RegExp(`^-[a-zA-Z]*?${letter}(.*)$`).exec(arg)
@@ -97,7 +97,7 @@ export function optionValue(argv: readonly string[], letter: string): string | u
   return undefined
 }
 
-/** `--timeout 2`, `--timeout=2`: one for each time it is given. */
+/** All values of a long option: `--timeout 2`, `--timeout=2`. */
 const longValues = (argv: readonly string[], name: string): readonly string[] =>
   argv.flatMap((arg, at) => {
     if (arg === `--${name}`) return argv[at + 1] ?? []
@@ -116,9 +116,9 @@ const operandsOf = (argv: readonly string[], withValue: string): readonly string
   })
 
 export interface Asked extends Finished {
-  /** A server that takes its time keeps the caller waiting, and so does one that never answers. */
+  /** How long the command blocks on a slow or unresponsive server. */
   readonly delay?: Millis
-  /** Said on standard error before anything comes back. */
+  /** Written to stderr before the response arrives. */
   readonly first?: string
 }
 
@@ -128,7 +128,7 @@ const endOf = ({ out, err, code }: Finished): CommandOutput => ({
   exit: code ?? 0,
 })
 
-/** Whoever can reach a server: a container, or the learner's own computer. */
+/** The source of a request: a container or the user's workstation. */
 export type Caller = Pick<ProgramHost, 'fetch'>
 
 export const asking =
@@ -144,7 +144,7 @@ export const asking =
     },
   })
 
-/** The words of the C library. */
+/** The C library's error messages. */
 export const ERRNO: Readonly<Record<FetchFailure['error'], string>> = {
   refused: 'Connection refused',
   unreachable: 'No route to host',
@@ -152,7 +152,7 @@ export const ERRNO: Readonly<Record<FetchFailure['error'], string>> = {
   'no-such-host': 'bad address',
 }
 
-/** How long a failure takes when the caller waits no longer than `limit`, and whether that cut it short. */
+/** Returns how long a failure takes with a timeout of `limit` seconds, and whether the timeout expired. */
 export function waitFor({ after = 0 }: FetchFailure, limit: string | undefined): readonly [Millis, boolean] {
   const most = limit === undefined ? Number.POSITIVE_INFINITY : seconds(Number(limit))
   return after > most ? [most, true] : [after, false]
@@ -172,7 +172,7 @@ export const STATUS_WORDS: Readonly<Record<number, string>> = {
   503: 'Service Unavailable',
 }
 
-/** The head of an answer, line by line, with the empty one at its end. */
+/** The status line and headers of a response, ending with an empty line. */
 export function headLines({ code, headers = [], body }: HttpResponse, now: Millis): readonly string[] {
   const length = headers.some(([name]) => name === 'Content-Length') ? [] : [`Content-Length: ${body.length}`]
   const lines = headers.map(([name, value]) => `${name}: ${value}`)
@@ -193,7 +193,7 @@ function wgetFailed({ argv }: CommandHost, { host }: Url, failure: FetchFailure)
 
 const BAR = '*'.repeat(32)
 
-/** What wget says about a download besides the download itself, unless it is to be quiet. */
+/** wget's progress output. */
 function progress(name: string, { body }: HttpResponse): readonly [before: string, after: string] {
   const isPrinted = name === '-'
   const bar = `${name.padEnd(20)} 100% |${BAR}|${String(body.length).padStart(6)}  0:00:00 ETA\n`
@@ -221,7 +221,7 @@ const UNCHECKED = 'wget: note: TLS certificate validation not implemented\n'
 const isGiven = (argv: readonly string[], letter: string, name: string): boolean =>
   argv.some((word) => word === `--${name}` || new RegExp(`^-[a-zS]*${letter}`).test(word))
 
-/** Nothing but what was asked for, and what went wrong. */
+/** Applies `-q`: drops the progress output and keeps errors. */
 const quietly = ({ first: _first, err, ...asked }: Asked): Asked => (asked.code ? { ...asked, err: err ?? '' } : asked)
 
 function connecting(argv: readonly string[], url: Url, answer: HttpResponse | FetchFailure): string {
@@ -230,7 +230,7 @@ function connecting(argv: readonly string[], url: Url, answer: HttpResponse | Fe
   return `Connecting to ${url.host} (${addressOf(url, answer)}:${url.port})\n${note}`
 }
 
-/** What `-S` shows, also to one who wants it quiet. */
+/** The headers that `-S` prints, even with `-q`. */
 function serverResponse({ argv, now }: CommandHost, answer: HttpResponse | FetchFailure): string {
   if (isFetchFailure(answer) || !isGiven(argv, 'S', 'server-response')) return ''
   const lines = headLines(answer, now())

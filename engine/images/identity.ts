@@ -1,19 +1,19 @@
 /**
- * Who and where one is: `hostname`, `id`, `whoami` and `uname`. Scripts go by what they print, to the letter.
+ * `hostname`, `id`, `whoami` and `uname`. Scripts parse their output, so it matches the originals exactly.
  *
  * Upstream: coreutils 9.1, hostname 3.23
- * Left out: setting a name; of other users all but the name and the numbers in /etc/passwd.
+ * Left out: setting the hostname; details of other users beyond the name and IDs in /etc/passwd.
  */
 import type { Finished } from '../shell/command.ts'
 import { type Arguments, type Grammar, readArguments, usage } from '../shell/commands/arguments.ts'
 import { accountNamed, nameIn } from './accounts.ts'
 
-/** What a computer or a container knows of itself. */
+/** The identity of a machine or container. */
 export interface Identity {
   readonly hostname: string
   readonly user: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] }
   readonly kernelVersion: () => string
-  /** Of /etc/hosts, /etc/passwd and /etc/group. */
+  /** Reads /etc/hosts, /etc/passwd and /etc/group. */
   readonly read: (path: string) => unknown
 }
 
@@ -71,7 +71,7 @@ const SYSTEM: Grammar = {
   long: { all: 'a', 'kernel-name': 's', nodename: 'n', 'kernel-release': 'r', 'kernel-version': 'v', machine: 'm' },
 }
 
-/** In the order in which it tells them; what is unknown only to those who ask for it. */
+/** Fields are printed in a fixed order. `-a` omits the two that are unknown. */
 export const uname = reading(SYSTEM, ({ hostname: n, kernelVersion }, { flags }) => {
   const facts = {
     s: 'Linux',

@@ -1,10 +1,10 @@
 /**
- * The program in the Pods of an Ingress controller: a web server that passes each request on to a Pod, as the Ingresses say, and says
- * why when it cannot. It belongs to no product; those that one installs in life differ in annotations, and agree on what it does
- * (ingress-nginx.ts is one of them).
+ * The data plane of kubefold's generic Ingress controller: a reverse proxy that routes requests to Pods by Ingress
+ * rules and explains routing failures in the response. It implements only the behavior common to real controllers; see
+ * ingress-nginx.ts for a specific one.
  *
- * Upstream: the API of Ingress
- * Left out: annotations, redirects from http to https.
+ * Upstream: the Ingress API
+ * Left out: annotations, redirects from HTTP to HTTPS.
  */
 import type { Ingress } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'

@@ -1,9 +1,9 @@
 /**
- * ingress-nginx, the Ingress controller that most guides have one install: it answers in nginx's words, goes by the annotations that guides use,
- * and looks over Ingresses before they are written.
+ * The ingress-nginx controller: routes requests with nginx's error pages, honors the common annotations (rewrite,
+ * canary, SSL redirect) and serves the validating admission webhook for Ingresses.
  *
  * Upstream: github.com/kubernetes/ingress-nginx
- * Left out: other annotations, of which it warns; its ConfigMap.
+ * Left out: other annotations (the webhook warns about them); the controller's ConfigMap.
  */
 import type { Container, Ingress } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
@@ -26,17 +26,15 @@ const isOn = (ingress: Ingress, name: string): boolean => noteOn(ingress, name) 
 
 const nameIn = (request: HttpRequest): string => withoutPort(headerOf(request, 'host'))
 
-// ---- paths ----
-
 const patternOf = (path: string): RegExp => new RegExp(`^${path}`, 'i')
 
-/** Paths are patterns where something is to be made of them. */
+/** Paths are regular expressions if `use-regex` or `rewrite-target` is set. */
 const matches: Matches = (rule, asked, ingress) =>
   isOn(ingress, 'use-regex') || noteOn(ingress, 'rewrite-target') !== undefined
     ? patternOf(rule.path ?? '/').test(asked)
     : matchesPath(rule, asked, ingress)
 
-/** `/$2`: what the second pair of brackets found takes the place of the path. */
+/** Applies `rewrite-target`, where `$2` stands for the second capture group of the path. */
 function rewritten(request: HttpRequest, { ingress, path = '/' }: Route): HttpRequest {
   const target = noteOn(ingress, 'rewrite-target')
   if (!target) return request
@@ -46,9 +44,7 @@ function rewritten(request: HttpRequest, { ingress, path = '/' }: Route): HttpRe
   return { ...request, path: query === undefined ? made : `${made}?${query}` }
 }
 
-// ---- canaries ----
-
-/** A header that says `always` or `never` decides; else so many of a hundred requests go there. */
+/** The canary header takes precedence; otherwise `canary-weight` percent of requests go to the canary. */
 function isForCanary(ingress: Ingress, request: HttpRequest, { draw }: ProgramHost): boolean {
   const header = noteOn(ingress, 'canary-by-header')
   const told = header ? headerOf(request, header.toLowerCase()) : ''
@@ -58,13 +54,11 @@ function isForCanary(ingress: Ingress, request: HttpRequest, { draw }: ProgramHo
   return draw('canary', request.remote, request.path) * 100 < Number(noteOn(ingress, 'canary-weight') ?? 0)
 }
 
-/** A canary takes only the place of the Pods: everything else is as the Ingress beside it says. */
+/** A canary Ingress replaces only the backend. All other settings come from the main Ingress. */
 function backendOf(main: Route, ingresses: readonly Ingress[], request: HttpRequest, host: ProgramHost): Route {
   const canary = routeFor(ingresses, nameIn(request), pathOf(request), matches)
   return canary && isForCanary(canary.ingress, request, host) ? canary : main
 }
-
-// ---- answers ----
 
 const redirect = (request: HttpRequest): HttpResponse => ({
   ...errorPage(308),
@@ -74,7 +68,7 @@ const redirect = (request: HttpRequest): HttpResponse => ({
   ],
 })
 
-/** Who has a certificate for a name wants to be asked over TLS. */
+/** A host listed in `spec.tls` redirects to HTTPS unless `ssl-redirect` is false. */
 function wantsTls(ingress: Ingress, host: string): boolean {
   if (isOn(ingress, 'force-ssl-redirect')) return true
   return noteOn(ingress, 'ssl-redirect') !== 'false' && !!ingress.spec.tls?.some(({ hosts }) => hosts?.includes(host))
@@ -90,8 +84,6 @@ function passOn(view: View, ingresses: readonly Ingress[], request: HttpRequest,
   const servers = backend.service && serversOf(view, ingress.metadata.namespace!, backend.service)
   return typeof servers === 'object' ? passTo(servers, rewritten(request, route), host) : errorPage(503)
 }
-
-// ---- before an Ingress is written ----
 
 const MODELLED: ReadonlySet<string> = new Set([
   'canary',

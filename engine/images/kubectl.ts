@@ -1,8 +1,9 @@
 /**
- * kubectl in a container: the same program as at a terminal, which reaches the API server over the Pod's network, and is there whoever the
- * Pod's ServiceAccount is. With a shell around it, it is enough for a small controller.
+ * kubectl inside a container. It is the same command as in the terminal, but reaches the API server over the Pod
+ * network and authenticates as the Pod's ServiceAccount. With a shell loop, it is enough to write a small controller.
  *
- * Left out: what the server passes on to a kubelet (`logs`, `exec`, `attach`, `port-forward`); each says so.
+ * Left out: subresources that are proxied to the kubelet (`logs`, `exec`, `attach`, `port-forward`); they return an
+ * error.
  */
 import type { HttpRequest, HttpResponse } from '../kubectl/client.ts'
 import { kubectlCommand, type Send, STARTS_FOR } from '../kubectl/in-shell.ts'
@@ -68,7 +69,7 @@ interface Started {
   readonly state: unknown
 }
 
-/** In a container a command takes time, and so whatever goes wrong may come between two of them. */
+/** Adds a startup delay, so that faults and other writes can interleave between two kubectl calls of a script. */
 const slowly = (command: Command): Command => ({
   run: (known, input, host) => {
     if (!known && input.type === 'signal') return [known, { exit: 130 }]

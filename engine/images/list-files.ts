@@ -1,7 +1,9 @@
 /**
- * `ls`: errors first, then files, then directories. busybox has columns of its own, the larger `ls` makes them as wide as they must be.
+ * The `ls` command. It prints errors, then files, then directories. busybox uses fixed column widths; GNU ls fits them
+ * to the content.
  *
- * Left out: colours, sorting other than by name, columns (one name a line, as when it writes to a pipe).
+ * Left out: colors, sorting other than by name, multi-column output (it prints one name per line, as it does into a
+ * pipe).
  */
 import { absolutePath, type CommandHost, type Finished } from '../shell/command.ts'
 import { MONTHS } from '../std/months.ts'
@@ -40,7 +42,7 @@ function wantedOf(argv: readonly string[]): Wanted | string {
 
 const bits = (mode: number): string => (mode & 4 ? 'r' : '-') + (mode & 2 ? 'w' : '-') + (mode & 1 ? 'x' : '-')
 
-/** A set bit beyond the usual nine takes the place of an x. */
+/** The setuid, setgid and sticky bits replace the x. */
 const special = (text: string, set: boolean, letter: string): string =>
   set ? text.slice(0, 2) + (text[2] === 'x' ? letter : letter.toUpperCase()) : text
 
@@ -57,7 +59,7 @@ function dateText(modified: number): string {
   return `${MONTHS[Number(month) - 1]} ${String(Number(day)).padStart(2)} ${time.slice(0, 5)}`
 }
 
-/** What tmpfs says of a directory: forty bytes and twenty for each entry. */
+/** The size that tmpfs reports for a directory. */
 const directorySize = (entries: number): number => 40 + 20 * entries
 
 interface Listing {
@@ -99,12 +101,12 @@ const cellsOf = (listing: Listing, path: string, name: string, node: FileNode): 
 
 const BUSYBOX_WIDTHS = [0, 4, 8, 8, 9]
 
-/** Numbers stand at the right of their columns. */
+/** The indexes of the right-aligned columns. */
 const NUMBERS: readonly number[] = [1, 4]
 
 const hasBusybox = (host: ProgramHost): boolean => host.files().lstat(BUSYBOX_PATH) !== undefined
 
-/** Lines that stand together, in columns. */
+/** Aligns a group of rows in columns. */
 function laidOut({ host }: Listing, rows: readonly Cells[]): string[] {
   const isBusybox = hasBusybox(host)
   const widthOf = (at: number) =>
@@ -119,7 +121,7 @@ function laidOut({ host }: Listing, rows: readonly Cells[]): string[] {
   )
 }
 
-/** Blocks of files in kibibytes; directories and links of a tmpfs take none. */
+/** The `total` in KiB. Directories and symlinks take no blocks on tmpfs. */
 function totalOf(listing: Listing, path: string, names: readonly string[]): number {
   const sizes = names.map((name) => statOf(listing, `${path}/${name}`)).filter((node) => node?.kind === 'file')
   return sizes.reduce((sum, node) => sum + Math.ceil((node!.size ?? node!.text.length) / 4096) * 4, 0)
@@ -144,7 +146,7 @@ function directoryLines(listing: Listing, path: string): string[] {
 
 const NO_DIRECTORY: FileNode = { kind: 'directory', mode: 0o755, uid: 0, gid: 0, text: '', modified: 0 }
 
-/** A directory and, if wanted, all below it, each under its name. */
+/** Lists a directory and, with -R, its subdirectories, each under a heading. */
 function treeLines(listing: Listing, path: string, shown: string, titled: boolean): string[] {
   const lines = [...(titled ? [`${shown}:`] : []), ...directoryLines(listing, path)]
   if (!listing.wanted.recursive) return lines

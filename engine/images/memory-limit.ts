@@ -1,4 +1,4 @@
-/** What a container may take of memory: whoever takes more is killed. */
+/** A container's memory limit. A process that exceeds it is OOM-killed. */
 import { amountOf } from '../api/quantity-units.ts'
 import type { ProgramHost } from './program.ts'
 

@@ -1,8 +1,9 @@
 /**
- * The metrics server: asks every kubelet four times a minute what its containers use. What it answers is worked out by the room `metrics` when
- * somebody asks; here it comes up, and complains where kubelets show certificates that nobody signed, as kubeadm's do.
+ * The metrics-server process, which scrapes every kubelet at 15-second intervals. The `metrics` module computes the
+ * values on demand. This file covers startup, readiness and the scrape errors caused by kubeadm's self-signed kubelet
+ * certificates.
  *
- * Upstream: sigs.k8s.io/metrics-server (texts of v0.8)
+ * Upstream: sigs.k8s.io/metrics-server (output of v0.8)
  */
 import type { Node } from '../api/types.generated.ts'
 import { klogLine } from '../std/klog.ts'
@@ -12,10 +13,10 @@ import { PERIOD, periodOf } from './request-period.ts'
 import { plain } from './web-server.ts'
 
 export interface MetricsServerState {
-  /** When it first asks the kubelets. */
+  /** The time of the first scrape. */
   readonly firstAt: Millis
   readonly trusts: boolean
-  /** It has answers: that stays so, and who asks again need not look at the clock. */
+  /** Set once metrics are available, so that later probes do not depend on the clock. */
   readonly isReady?: true
 }
 

@@ -1,9 +1,8 @@
 /**
- * nslookup and nc in a container: is there such a name, does anybody listen, what does it say. What people try first when a Service does
- * not answer.
+ * busybox `nslookup` and `nc`, the usual first tools for debugging a Service.
  *
- * Upstream: busybox 1.36, and its nc with `-z` as larger images have it
- * Left out: other record types than addresses; servers that speak neither HTTP nor UDP are not heard by nc, and nc does not listen.
+ * Upstream: busybox 1.36; `nc -z` as in larger images
+ * Left out: record types other than addresses; nc with TCP protocols other than HTTP; `nc -l`.
  */
 
 import { afterInput, type Command, type Finished } from '../shell/command.ts'
@@ -14,7 +13,7 @@ import { lookUp, nslookup, nslookupExitCode, nslookupText } from './dns/resolver
 import { asking, type Caller, ERRNO, optionValue, waitFor } from './http-clients.ts'
 import { type FetchFailure, isFetchFailure } from './program.ts'
 
-/** Asks the server that is named, or the one in /etc/resolv.conf. */
+/** Queries the given server, or the one in /etc/resolv.conf. */
 export function lookUpName(host: Asker, argv: readonly string[]): Finished {
   const [name, server] = argv.slice(1).filter((arg) => !arg.startsWith('-'))
   if (name === undefined) return { err: 'Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]\n', code: 1 }
@@ -31,18 +30,20 @@ export function lookUpName(host: Asker, argv: readonly string[]): Finished {
   return { out: nslookupText(nameserver, asked), code: nslookupExitCode(asked) }
 }
 
-/** Up to there busybox asked as every program does, search list and all: that is why guides still name 1.28. */
+/**
+ * Up to 1.28, busybox nslookup used the libc resolver and its search list, which is why guides still pin that version.
+ */
 const OLD_BUSYBOX = /(?:^|\/)(?:busybox:1\.(?:1?\d|2[0-8])(?:\D|$)|busyboxplus|google-containers\/busybox)/
 
 export const hasOldLookup = (image = ''): boolean => OLD_BUSYBOX.test(image)
 
-/** An address, with its name if it has one. */
+/** Formats an IP address with its PTR name, if any. */
 function named(address: string, ask: (query: Query) => Answer): string {
   const name = ask({ name: reverseName(address), type: 'PTR' }).answer[0]?.data.replace(/\.$/, '')
   return name === undefined ? address : `${address} ${name}`
 }
 
-/** As nslookup of busybox 1.28 says it. */
+/** nslookup with the output format of busybox 1.28. */
 export function lookUpNameOfOld(host: Asker, argv: readonly string[]): Finished {
   const [name, server] = argv.slice(1)
   if (name === undefined) return { err: 'Usage: nslookup [HOST] [SERVER]\n', code: 1 }
@@ -73,7 +74,7 @@ function calledWith(argv: readonly string[]): Called {
 
 const USAGE = { err: 'Usage: nc [-zuv] [-w SEC] HOST PORT\n', code: 1 }
 
-/** Words and time of a connection that does not come about. */
+/** The message and delay of a failed connection. */
 function failed(answer: FetchFailure, { options, name, port }: Called, limit: string | undefined) {
   const [delay, late] = waitFor(answer, limit)
   if (answer.error === 'no-such-host') return { err: `nc: bad address '${name}'\n`, code: 1, delay }
@@ -84,7 +85,7 @@ function failed(answer: FetchFailure, { options, name, port }: Called, limit: st
 const opened = ({ options, name, port }: Called): Finished =>
   options.includes('v') ? { err: `${name} (${name}:${port}) open\n` } : {}
 
-/** `nc -z HOST PORT`: connects and says nothing. */
+/** `nc -z HOST PORT`: connects without sending data. */
 const knocking = asking((host, { argv }) => {
   const called = calledWith(argv)
   if (called.name === undefined || called.port === undefined) return USAGE
@@ -94,7 +95,7 @@ const knocking = asking((host, { argv }) => {
 
 export const REQUEST_LINE = /^([A-Z]+) (\S+) HTTP\/1\.[01]\r?\n/
 
-/** What a web server says to words that it does not understand. */
+/** A web server's response to input that is not HTTP. */
 const NOT_UNDERSTOOD =
   'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request'
 
@@ -105,7 +106,7 @@ export function said(text: string, { code, headers = [], body }: HttpResponse, i
   return `HTTP/1.1 ${code} ${code === 200 ? 'OK' : ''}\r\n${lines}\r\n${body}`
 }
 
-/** `echo hello | nc HOST PORT`: sends what it reads, and prints what comes back. */
+/** `echo hello | nc HOST PORT`: sends stdin and prints the reply. */
 const talking = (host: Caller): Command =>
   afterInput(
     () => true,

@@ -1,12 +1,12 @@
 /**
- * Programs that are modelled with the options that people mostly give them. Another option is no reason to fail, for the real program knows
- * it, and a probe or a script depends on the rest of the work; but it is said that nothing came of it.
+ * Warnings for options that kubefold ignores. An unsupported option does not fail the command, because the real program
+ * accepts it and a probe or script may depend on the rest of the work.
  */
 import type { Command } from '../shell/command.ts'
 
 const APT = /^(-[yqf]+|--(yes|assume-yes|force-yes|quiet|no-install-recommends|allow-[a-z-]+))$/
 
-/** By program: the options that have their effect, or would have none here. */
+/** For each program, the options that are implemented or would have no effect here. */
 const MODELLED: Readonly<Record<string, RegExp>> = {
   apk: /^(-[qU]+|--(no-cache|update|update-cache|quiet))$/,
   apt: APT,
@@ -32,7 +32,7 @@ const MODELLED: Readonly<Record<string, RegExp>> = {
   wget: /^(-[qS]*([OTUt].*)?|--(quiet|spider|no-check-certificate|server-response|(header|post-data|timeout|tries|user-agent|output-document)(=.*)?))$/s,
 }
 
-/** Most options begin with a hyphen. */
+/** Programs whose options do not all start with a hyphen. */
 const OPTION: Readonly<Record<string, RegExp>> = { dd: /=|^-/, dig: /^[-+]./ }
 
 const isOption = (name: string, word: string): boolean => (OPTION[name] ?? /^-./).test(word)
@@ -40,7 +40,7 @@ const isOption = (name: string, word: string): boolean => (OPTION[name] ?? /^-./
 export const passedOverText = (program: string, options: readonly string[]): string =>
   `${program}: kubefold does not model ${options.join(' ')}; ignored\n`
 
-/** The same command, which first tells of options that it passes over. */
+/** Wraps a command so that it first warns about the options it ignores. */
 export function tellingOfOptions(name: string, command: Command): Command {
   if (!Object.hasOwn(MODELLED, name)) return command
   return {

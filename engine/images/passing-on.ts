@@ -1,8 +1,8 @@
 /**
- * A web server that answers nothing itself and passes each request on to a Pod, or says why it cannot: what an Ingress controller and a
- * Gateway have in common.
+ * The reverse proxy shared by Ingress controllers and Gateways. It forwards each request to a Pod or returns an error
+ * that explains why it cannot.
  *
- * Left out: trying another Pod when one does not answer; news of the cluster reaches it at once.
+ * Left out: retries on another endpoint; propagation delay (cluster changes apply immediately).
  */
 import type { Server } from '../controllers/ingress/backends.ts'
 import { withoutPort } from '../std/host.ts'
@@ -15,7 +15,7 @@ const HEALTH_PORT = 10254
 
 export const problem = (code: number, why: string): HttpResponse => plain(`${code}: ${why}\n`, code)
 
-/** With the client's address, which the Pod would not see otherwise. */
+/** Adds X-Forwarded-* headers, because the Pod sees only the proxy's IP address. */
 const forwarded = (request: HttpRequest): HttpRequest => {
   const { isSecure, headers, ...rest } = request
   const client = withoutPort(request.remote)
@@ -25,10 +25,9 @@ const forwarded = (request: HttpRequest): HttpRequest => {
   }
 }
 
-/** How long it waits for a Pod to take the call. */
 const PATIENCE = seconds(5)
 
-/** To one of them, by chance. `patience`: how long it waits for the answer; as long as it takes when absent. */
+/** Proxies the request to a random endpoint. `timeout` limits the wait for the response. */
 export function passTo(
   servers: readonly Server[],
   request: HttpRequest,
@@ -56,7 +55,7 @@ function answerAt(port: number, request: HttpRequest, host: ProgramHost, { isSec
   return answer(port, request, host)
 }
 
-/** It writes a line for each request, and tells at a port of its own whether it is well. */
+/** Builds a proxy program that writes an access log and serves /healthz on a separate port. */
 export function passingOn(passing: Passing): Program<string> {
   const { ports } = passing
   const own =

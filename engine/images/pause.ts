@@ -1,4 +1,7 @@
-/** The pause container: holds a pod's network namespace open and waits to be told to go. Every pod has one. With `-v` it only tells its version. */
+/**
+ * The pause container, which holds a Pod's network namespace open until it is signaled. Given an argument such as `-v`,
+ * it exits at once.
+ */
 import type { Program } from './program.ts'
 
 export const pause: Program<null> = {

@@ -1,12 +1,12 @@
 /**
- * perl, for the one thing that it is asked in every introduction to Jobs: π to so many digits.
+ * `perl`, limited to the example in the Job documentation: printing π to N digits.
  *
- * Left out: the language.
+ * Left out: the rest of the language.
  */
 import { seconds } from '../std/time.ts'
 import type { Program } from './program.ts'
 
-/** More digits than asked for, so that the last one is right. */
+/** Guard digits, so that the last digit rounds correctly. */
 const SPARE_DIGITS = 10
 
 /** arctan(1/x), times `unit`. */
@@ -20,7 +20,7 @@ function arctangent(x: bigint, unit: bigint): bigint {
   return sum
 }
 
-/** By John Machin's formula, with so many digits in all. */
+/** Computes π to `digits` significant digits with Machin's formula. */
 export function piText(digits: number): string {
   const unit = 10n ** BigInt(digits - 1 + SPARE_DIGITS)
   const pi = 4n * (4n * arctangent(5n, unit) - arctangent(239n, unit))

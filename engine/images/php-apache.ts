@@ -1,9 +1,9 @@
 /**
- * The page that the example of autoscaling asks for: each request makes the server reckon for a tenth of a second, and longer where its
- * container may have less than a processor.
+ * The server of the HorizontalPodAutoscaler walkthrough. Each request takes 100 ms of CPU time, and responds more
+ * slowly under a CPU limit below one core.
  *
  * Upstream: registry.k8s.io/hpa-example (index.php)
- * Left out: requests that come at the same time do not wait for one another.
+ * Left out: contention between concurrent requests.
  */
 import { milliOf } from '../api/quantity-units.ts'
 import { accessLine } from './access-log.ts'
@@ -11,7 +11,7 @@ import { workFor } from './habits.ts'
 import type { ProgramHost } from './program.ts'
 import { page, serving } from './web-server.ts'
 
-/** The share of a processor that one request may have. */
+/** The fraction of a CPU available to one request. */
 const speedOf = (host: ProgramHost): number => {
   const limit = host.container.resources?.limits?.cpu as string | undefined
   return limit === undefined ? 1 : Math.min(1, milliOf(limit) / 1000)

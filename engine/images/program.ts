@@ -1,9 +1,8 @@
 /**
- * What a container does, as a small program: a pure function of its state and of one thing that happens to it, which
- * yields a new state and what the world sees of it. A web server, a shell script and a program that eats memory are
- * all of this one shape, so that any of them can be saved in the middle and go on as if nothing had happened.
+ * The model of a process in a container: a pure function from a state and one input to a new state and output. Web
+ * servers, shell scripts and memory hogs all have this shape, so any process can be serialized mid-run and resumed.
  *
- * Left out: programs that talk to the kernel otherwise than by files, signals, ports and time.
+ * Left out: kernel interfaces other than files, signals, ports and time.
  */
 
 import type { Container, Pod } from '../api/types.generated.ts'
@@ -16,18 +15,18 @@ import type { FileTree } from './file-tree.ts'
 
 export type SignalName = 'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGUSR1' | 'SIGUSR2' | 'SIGQUIT'
 
-/** What happens to a process. */
+/** An event delivered to a process. */
 export type ProgramInput =
   | { readonly type: 'start' }
-  /** The time it asked to be woken at has come. */
+  /** The timer set with `wakeAt` has fired. */
   | { readonly type: 'woke' }
   | { readonly type: 'signal'; readonly signal: SignalName }
   | { readonly type: 'http'; readonly port: number; readonly request: HttpRequest }
-  /** A line comes over a connection to a port that does not speak HTTP. */
+  /** A line received on a port that does not serve HTTP. */
   | { readonly type: 'line'; readonly port: number; readonly line: string; readonly remote: string }
   | { readonly type: 'stdin'; readonly text: string }
 
-/** What a process may borrow from the machine it runs on while it handles one input. */
+/** The system interface available to a process while it handles one input. */
 export interface ProgramHost {
   readonly argv: readonly string[]
   /** In the order in which `env` prints it. */
@@ -35,26 +34,29 @@ export interface ProgramHost {
   readonly workingDirectory: string
   readonly user: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] }
   readonly hostname: string
-  /** A function and no getter: engines keep what the getter of a literal holds, here a whole world, until they clean up everything. */
+  /**
+   * A function instead of a getter, because JavaScript engines retain the closure of an object literal's getter (here a
+   * whole World) until a full garbage collection.
+   */
   readonly files: () => FileTree
-  /** Asking for the time makes an answer depend on it; a process that never asks can be left alone. */
+  /** Reading the clock marks the result as time-dependent. A process that never reads it need not be run again. */
   readonly now: () => Millis
   readonly draw: Draw
-  /** Whether this process is the first of its container, to which signals without a handler do nothing. */
+  /** Whether this is PID 1 of the container, which ignores signals that it has no handler for. */
   readonly isFirst: boolean
-  /** A shell that is the first process waits for this one. */
+  /** Whether this is a foreground child of a shell that is PID 1. */
   readonly isOfFirst?: true
-  /** Somebody may type at it; without that, its input has ended before it began. */
+  /** Whether stdin is open. Otherwise the process reads EOF at once. */
   readonly hasInput: boolean
-  /** What it prints is seen at a terminal. */
+  /** Whether the output goes to a TTY. */
   readonly isAtTerminal: boolean
-  /** Text that another process of the container writes to the first one's standard output. */
+  /** Writes to the stdout of PID 1, which is the container log. */
   readonly writeToFirst: (text: string) => void
-  /** Another server in this container or pod, by port: what `wget http://127.0.0.1` reaches. Undefined: refused. */
+  /** Sends a request from this container's network namespace. */
   readonly fetch: (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure
-  /** A question to a name server; undefined when nobody answers. */
+  /** Sends a DNS query. Returns undefined on timeout. */
   readonly ask?: (nameserver: string, query: Query) => Answer | undefined
-  /** Ports of the pod that are taken, by any of its containers. */
+  /** Whether any container of the Pod listens on the port. */
   readonly isListening: (port: number) => boolean
   /** The spec of the container that the process runs in. */
   readonly container: Container
@@ -67,11 +69,11 @@ export interface ProgramHost {
 
 export interface FetchFailure {
   readonly error: 'refused' | 'no-such-host' | 'timeout' | 'unreachable'
-  /** What the name stood for. */
+  /** The IP address that the host name resolved to. */
   readonly address?: string
-  /** How long it takes until that is known; at once when absent. */
+  /** The time until the failure is reported; immediate if absent. */
   readonly after?: Millis
-  /** What somebody should know who wonders about it. */
+  /** An explanation for the user, appended to the program's own error. */
   readonly why?: string
 }
 
@@ -80,32 +82,32 @@ export const isFetchFailure = (answer: HttpResponse | FetchFailure): answer is F
 export interface ProgramOutput {
   readonly stdout?: string
   readonly stderr?: string
-  /** Both, in the order in which they were printed. */
+  /** stdout and stderr, interleaved in the order of writing. */
   readonly printed?: readonly { readonly stream: 'stdout' | 'stderr'; readonly text: string }[]
-  /** Ends the process: 0 to 255, or 128 and the signal's number. */
+  /** Exits with this code: 0 to 255, or 128 plus the signal number. */
   readonly exit?: number
-  /** When it wants to go on by itself. Left out: as before, unless that time has just come. */
+  /** Sets the process's timer. If omitted, a pending timer stays set. */
   readonly wakeAt?: Millis
-  /** Ports it listens on from now on; left out: as before. */
+  /** The ports that the process listens on; unchanged if omitted. */
   readonly listens?: readonly number[]
   readonly response?: HttpResponse
-  /** Memory it now uses, in bytes; left out: as before. */
+  /** Memory usage in bytes; unchanged if omitted. */
   readonly memory?: number
-  /** CPU that it now uses; left out: as before. */
+  /** CPU usage in millicores; unchanged if omitted. */
   readonly milliCpu?: number
-  /** The dependency that it cannot reach, or '' if there is none; left out: as before. */
+  /** The dependency that the process cannot reach, or '' if there is none; unchanged if omitted. */
   readonly unmetNeed?: string
 }
 
-/** `State` is plain data. */
+/** `State` must be serializable. */
 export interface Program<State = unknown, Host extends ProgramHost = ProgramHost> {
-  /** Its environment is worked out only for those that look. */
+  /** Lets the runtime skip computing the environment. */
   readonly ignoresEnvironment?: true
-  /** What it does when it starts, if that never depends on anything but its ports being free; and the state it is in then. */
+  /** The precomputed state and output of startup, for programs whose startup depends only on their ports being free. */
   readonly beginning?: readonly [State, ProgramOutput]
-  /** Somebody may speak with it. */
+  /** The program reads stdin. */
   readonly reads?: true
-  /** Where something is mounted there, it begins otherwise. */
+  /** A mount under this path changes startup, so `beginning` does not apply. */
   readonly readsBelow?: string
   readonly run: (state: State | undefined, input: ProgramInput, host: Host) => readonly [State, ProgramOutput]
 }
@@ -120,10 +122,7 @@ export const SIGNAL_NUMBERS: Readonly<Record<SignalName, number>> = {
   SIGTERM: 15,
 }
 
-/**
- * What the kernel does with a signal nobody handles: the first process of a container is spared (it is init), any
- * other ends.
- */
+/** The default action for a signal without a handler: PID 1 ignores it, and any other process terminates. */
 export const unhandled = (signal: SignalName, host: ProgramHost): ProgramOutput =>
   host.isFirst ? {} : { exit: 128 + SIGNAL_NUMBERS[signal] }
 

@@ -4,7 +4,7 @@ import { readSchedulerFile } from './scheduler-file.ts'
 const HEAD = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n'
 const CLIENT = 'clientConnection: { kubeconfig: /etc/kubernetes/scheduler.conf }\n'
 
-/** Each with what a real scheduler said of it. */
+/** Invalid files, each with the error that a real kube-scheduler reported. */
 const WRONG: readonly (readonly [string, string])[] = [
   [
     `${HEAD}${CLIENT}profile: []\nextenders: [{ urlPrefix: http://a, filterverb: x }]`,

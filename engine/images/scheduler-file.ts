@@ -1,8 +1,8 @@
 /**
- * The file by which an administrator tells a scheduler how to work, and why it ends when the file is wrong.
+ * Parses and validates a KubeSchedulerConfiguration file, with the errors that make kube-scheduler exit.
  *
  * Upstream: cmd/kube-scheduler/app/options, pkg/scheduler/apis/config/validation
- * Left out: mistakes in the settings of plugins; whether the file names the right cluster.
+ * Left out: validation of `pluginConfig`; checking that the kubeconfig points to this cluster.
  */
 import { isMap, type Tree, type TreeMap } from '../std/tree.ts'
 import { parseYaml } from '../std/yaml.ts'
@@ -35,7 +35,7 @@ const mapAt = (tree: Tree | undefined, field: string): TreeMap => {
   return isMap(value) ? value : {}
 }
 
-/** Fields that nobody knows, with the way to them. */
+/** Strict decoding errors for unknown fields, with their paths. */
 const strangeIn = (tree: Tree, known: string, place: string): readonly string[] =>
   isMap(tree)
     ? Object.keys(tree)
@@ -62,11 +62,11 @@ const sameNames = (profiles: readonly Tree[]): readonly string[] =>
       : [],
   )
 
-/** Where a plugin is looked for first: `FilterPlugin` */
+/** The plugin type that upstream names in the error for an extension point, such as `FilterPlugin`. */
 const sortOf = (point: string): string =>
   point === 'multiPoint' ? 'PreFilterPlugin' : `${point[0]!.toUpperCase()}${point.slice(1)}Plugin`
 
-/** Plugins that somebody has written would be in a scheduler of his own. */
+/** Only in-tree plugins exist; an out-of-tree plugin requires a custom scheduler binary. */
 function missingPlugin(profiles: readonly Tree[]): string | undefined {
   for (const profile of profiles)
     for (const [point, set] of Object.entries(mapAt(profile, 'plugins')))
@@ -98,7 +98,7 @@ const hasKubeconfig = ({ clientConnection }: TreeMap): boolean =>
 const NO_CLUSTER =
   'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
 
-/** What the file says, or in which words the scheduler refuses it. */
+/** Returns the configuration or kube-scheduler's error message. */
 export function readSchedulerFile(text: string): Read<TreeMap> {
   const parsed = parseYaml(text)
   if (!parsed.ok) return { problem: `yaml: ${parsed.problem.says}` }

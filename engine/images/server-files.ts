@@ -1,8 +1,9 @@
 /**
- * Files by which an administrator tells an API server how to keep what is secret, and what to write down; and why it ends when they are wrong.
+ * Parses and validates kube-apiserver's EncryptionConfiguration and audit Policy files, with the errors that make it
+ * exit.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/options/encryptionconfig, pkg/audit/policy
- * Left out: providers that ask somebody else for a key (kms), reading the files again while the server runs.
+ * Left out: the KMS provider; reloading the files while the server runs.
  */
 import type { Level, Rule } from '../apiserver/told.ts'
 import { isMap, type Tree, type TreeMap } from '../std/tree.ts'
@@ -11,11 +12,11 @@ import { parseYaml } from '../std/yaml.ts'
 export interface Encryption {
   /** `secrets`, `configmaps`, `*.apps`, `*.*` */
   readonly resources: readonly string[]
-  /** What stands before each value: `k8s:enc:aescbc:v1:key1:`; empty where it is stored as it is. */
+  /** The prefix of stored values, such as `k8s:enc:aescbc:v1:key1:`; empty for the identity provider. */
   readonly prefix: string
 }
 
-/** What a file says, or why the server does not take it. */
+/** The parsed configuration or a validation error. */
 export type Read<Found> = { readonly found: Found } | { readonly problem: string }
 
 const listAt = (tree: Tree | undefined, field: string): readonly Tree[] => {
@@ -23,9 +24,7 @@ const listAt = (tree: Tree | undefined, field: string): readonly Tree[] => {
   return Array.isArray(value) ? value : []
 }
 
-// ---- encryption ----
-
-/** Providers, and how long their keys may be. */
+/** The valid key lengths of each provider, in bytes. */
 const LENGTHS: Readonly<Record<string, readonly number[]>> = {
   aescbc: [16, 24, 32],
   aesgcm: [16, 24, 32],
@@ -82,8 +81,6 @@ export function readEncryption(text: string): Read<readonly Encryption[]> {
   return { found: found.map(({ resources, providers: [first] }) => ({ resources, prefix: prefixOf(first!) })) }
 }
 
-// ---- audit ----
-
 const LEVELS: readonly Level[] = ['None', 'Metadata', 'Request', 'RequestResponse']
 
 export function readAuditPolicy(text: string): Read<readonly Rule[]> {
@@ -99,9 +96,7 @@ export function readAuditPolicy(text: string): Read<readonly Rule[]> {
   }
 }
 
-// ---- what the server says of them when it starts ----
-
-/** Undefined when there is nothing to complain about. */
+/** Returns the startup error for the file that `flag` names, or undefined if it is valid. */
 export function fileProblem(flag: string, path: string, text: string | undefined): string | undefined {
   const missing = `open ${path}: no such file or directory`
   if (flag === 'encryption-provider-config') {

@@ -1,9 +1,9 @@
-/** Programs that need a few lines each: one that crashes, one that eats memory, plain listeners. */
+/** Small simulated programs: one that crashes, `stress`, and simple listeners. */
 import { seconds, timestamp } from '../std/time.ts'
 import { environmentOf, type Program, type ProgramHost } from './program.ts'
 import { page, plain, serving } from './web-server.ts'
 
-/** Comes up, complains and goes: for seeing what Kubernetes does about it. */
+/** Starts and exits with an error after a second, to demonstrate CrashLoopBackOff. */
 export const crash: Program<null> = {
   ignoresEnvironment: true,
   run: (_state, input, host) => {
@@ -12,7 +12,7 @@ export const crash: Program<null> = {
   },
 }
 
-/** It belongs to root and says whom it runs as: root, unless nobody may become more than he is. */
+/** A setuid-root binary that prints its effective uid: root, unless `allowPrivilegeEscalation` is false. */
 export const nonewprivs: Program<null> = {
   run: (_state, _input, host) => {
     const mayRise = host.container.securityContext?.allowPrivilegeEscalation ?? true
@@ -20,7 +20,7 @@ export const nonewprivs: Program<null> = {
   },
 }
 
-/** The value behind an argument: `--vm-bytes 250M`, `-port=8080`. */
+/** The value of a flag: `--vm-bytes 250M`, `-port=8080`. */
 function argument(host: ProgramHost, ...names: readonly string[]): string | undefined {
   for (const [i, word] of host.argv.entries()) {
     const [name, value] = word.split('=')
@@ -36,7 +36,7 @@ function bytesOf(text: string | undefined): number {
   return Number(digits) * (UNITS[unit] ?? 1)
 }
 
-/** stress: takes what it is told to take, and stays. */
+/** `stress`: allocates the requested memory and keeps running. */
 export const stress: Program<null> = {
   ignoresEnvironment: true,
   run: (_state, input, host) => {
@@ -53,7 +53,10 @@ export const stress: Program<null> = {
   },
 }
 
-/** What works through the API server, and here in its controller: it is up, and says that it is well on the port that it was given. */
+/**
+ * The process of a controller or agent whose logic is simulated elsewhere. It only serves health checks on the
+ * configured port.
+ */
 export const agent = serving({
   ports: (host) =>
     [environmentOf(host, 'HEALTH_PORT') ?? argument(host, '--health-port')].flatMap((port) => Number(port ?? 0) || []),
@@ -62,7 +65,7 @@ export const agent = serving({
   needsEnvironment: true,
 })
 
-/** A server whose protocol is not spoken here: it can be connected to, and that is all. */
+/** A server whose protocol is not modeled; it only accepts connections. */
 export const listener = (port: number, ready: string, answer = plain('', 400)): Program<string> =>
   serving({ ports: [port], banner: `${ready}\n`, answer: () => answer, ends: { SIGTERM: 0, SIGINT: 0 } })
 
@@ -75,14 +78,17 @@ export const httpd = serving({
   },
 })
 
-/** hashicorp/http-echo: always the same words. */
+/** hashicorp/http-echo: responds with a fixed text. */
 export const httpEcho = serving({
   ports: (host) => [Number(argument(host, '-listen', '--listen')?.replace(/^.*:/, '') ?? 5678)],
   banner: (host) => `Server is listening on ${argument(host, '-listen', '--listen') ?? ':5678'}\n`,
   answer: (_request, host) => plain(`${argument(host, '-text', '--text') ?? 'hello world'}\n`),
 })
 
-/** The agent that makes NetworkPolicies count on its node: that it runs is what matters, see engine/cluster/network-policies.ts. */
+/**
+ * The node agent that enforces NetworkPolicies. Enforcement depends only on it running; see
+ * engine/cluster/network-policies.ts.
+ */
 export const kubeNetworkPolicies = serving({
   ports: [9080],
   answer: ({ path }) => (path === '/metrics' ? plain('') : plain('404 page not found\n', 404)),

@@ -1,11 +1,11 @@
 /**
- * A web server for trying things out: it tells who it is, can be made sick and well again, told to exit, to answer
- * slowly, to come up late. Beside serving it can eat memory, print signals, or crash.
+ * A configurable test server. It reports its identity, and can be made unhealthy, slow to start, slow to respond or
+ * told to exit. Its modes:
  *
- *   web               HTTP on PORT (80); START_DELAY, READY_DELAY, TERM=exit|ignore|drain:<seconds>, VERSION
- *   hog MB            takes memory in steps of 8 MB
- *   signals           prints each signal and stays
- *   crash SECONDS N   exits with N
+ * - `web`: serves HTTP on PORT (80); reads START_DELAY, READY_DELAY, TERM=exit|ignore|drain:<seconds> and VERSION
+ * - `hog MB`: allocates memory in steps of 8 MB
+ * - `signals`: prints each signal and keeps running
+ * - `crash SECONDS N`: exits with code N
  */
 
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../std/http.ts'
@@ -28,7 +28,7 @@ interface State {
   readonly sick: boolean
   readonly took: number
   readonly draining: boolean
-  /** Told by a request to leave with this code. */
+  /** The exit code requested through /exit. */
   readonly leaving: number | null
 }
 
@@ -74,7 +74,7 @@ function listen(state: State, host: ProgramHost): Step {
 
 const STEP_MB = 8
 const MB = 1024 ** 2
-/** The program itself, beside what it takes. */
+/** The program's baseline memory usage. */
 const OWN_MEMORY = 3 * MB
 
 function eat(state: State, host: ProgramHost): Step {
@@ -105,7 +105,7 @@ const SIGNAL_WORDS: Partial<Readonly<Record<SignalName, string>>> = {
   SIGQUIT: 'quit',
 }
 
-/** What a Go program does that has not asked for signals. */
+/** The exit code of a Go program that has no signal handler. */
 const GO_EXIT = 2
 
 function onSignal(state: State, signal: SignalName, host: ProgramHost): Step {
@@ -131,7 +131,7 @@ function health(state: State, host: ProgramHost): HttpResponse {
 const identity = ({ method, local, remote, path }: HttpRequest, host: ProgramHost): string =>
   `host=${host.hostname} version=${environmentOf(host, 'VERSION') || '1'} local=${local} remote=${remote} method=${method} path=${path}\n`
 
-/** Header names as Go writes them, in order. */
+/** The request headers, sorted by name. */
 function headerLists(request: HttpRequest): readonly (readonly [string, string])[] {
   return [...request.headers].sort(([one], [other]) => (one < other ? -1 : 1))
 }

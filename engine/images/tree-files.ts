@@ -1,4 +1,7 @@
-/** A tree of files as a shell wants them: a container's, or the home directory of a terminal. Problems are told in words. */
+/**
+ * Adapts a FileTree (a container's file system or a terminal's home directory) to the shell's file interface,
+ * converting errno codes to messages.
+ */
 
 import type { FileFailure, ShellFiles } from '../shell/command.ts'
 import { byteLength } from '../std/byte-length.ts'
@@ -23,7 +26,7 @@ function replaced({ mounts }: FileTree, path: string, node: FileNode) {
   return put(mountFor(mounts, real), real, node)
 }
 
-/** `ownerOf`: as it is shown, `learner learner`. */
+/** `ownerOf` returns the owner as displayed, such as `learner learner`. */
 export const treeFiles = (tree: FileTree, ownerOf: (node: FileNode) => string): ShellFiles => ({
   read: (path) => {
     const text = tree.read(path)

@@ -1,8 +1,8 @@
 /**
- * What a client makes of a server's certificate.
+ * Client-side verification of a TLS server certificate.
  *
  * Upstream: curl 7.88 with OpenSSL 3
- * Left out: certificates that have run out; authorities between the first and the last. The API server's certificate is known to whoever names any file of authorities.
+ * Left out: expiry checks, intermediate CAs. The API server's certificate is trusted whenever any CA file is given.
  */
 
 import { certificateDate } from '../shell/commands/openssl/text.ts'
@@ -17,10 +17,10 @@ function namesProblem(certificate: Certificate, host: string): string | undefine
     : `SSL: certificate subject name '${certificate.commonName}' does not match target host name '${host}'`
 }
 
-/** Instead of a certificate: one that every computer trusts, as servers of the internet have it. */
+/** Stands in for a certificate from a public CA, which every client trusts. */
 export const KNOWN_AUTHORITY = 'known authority'
 
-/** Why it does not trust the server of that name; `authorities` are those whom it does trust. */
+/** Returns the verification error, if any. `authorities` is the client's CA bundle. */
 export function mistrustOf(
   shown: string | undefined,
   host: string,
@@ -35,7 +35,7 @@ export function mistrustOf(
   return found.issuer === found.commonName ? 'SSL certificate problem: self-signed certificate' : UNKNOWN_ISSUER
 }
 
-/** What `-v` tells of it. */
+/** The certificate details that `curl -v` prints. */
 export function certificateLines(shown: string | undefined, isVerified: boolean): readonly string[] {
   const found = readCertificate(shown ?? '')
   if (!found) return []

@@ -1,9 +1,10 @@
 /**
- * The small web servers of other people's tutorials, which all tell who answered: whoever follows such a text reads here what it prints there.
+ * The demo web servers of popular tutorials. Each reports which Pod served the request, with the same output as the
+ * real image.
  *
  * Upstream: gcr.io/google-samples/{kubernetes-bootcamp,hello-app}, kicbase/echo-server, traefik/whoami,
  * registry.k8s.io/echoserver, nginxdemos/hello
- * Left out: their pages for browsers, WebSockets, options but the port.
+ * Left out: their HTML pages, WebSockets, options other than the port.
  */
 
 import { linkLocal, macOf } from '../std/hardware.ts'
@@ -15,7 +16,7 @@ import { errorPage } from './nginx/sites.ts'
 import { environmentOf, isFetchFailure, type Program, type ProgramHost, unhandled } from './program.ts'
 import { plain, serving } from './web-server.ts'
 
-/** Google's hello-app: who answers, in three lines. */
+/** Google's hello-app. */
 export const helloApp = (version: string): Program<string> =>
   serving({
     ports: [8080],
@@ -32,7 +33,9 @@ const BACKEND = 'hello'
 
 const notFound = `nginx: [emerg] host not found in upstream "${BACKEND}" in /etc/nginx/conf.d/frontend.conf:2\n`
 
-/** Its frontend is nginx, which passes everything on to the Service of that name, and does not start without it. */
+/**
+ * The frontend of that tutorial: nginx proxying to the `hello` Service. It does not start unless that name resolves.
+ */
 export const helloFrontend = serving({
   ports: () => [80],
   needsEnvironment: true,
@@ -44,8 +47,6 @@ export const helloFrontend = serving({
   log: accessLine,
 })
 
-// ---- Learn Kubernetes Basics ----
-
 interface Bootcamp {
   readonly since: number
   readonly requests: number
@@ -54,7 +55,7 @@ interface Bootcamp {
 /** `2026-01-05T09:00:20.123Z` */
 const milliTime = (now: number): string => `${microTimestamp(now).slice(0, -4)}Z`
 
-/** It counts, and like every Node program that is the first of its container it does not end when it is asked to. */
+/** Counts requests. Like any Node.js program that runs as PID 1, it ignores SIGTERM. */
 export const bootcamp = (version: number): Program<Bootcamp> => ({
   run: (known, input, host) => {
     const now = host.now()
@@ -76,8 +77,6 @@ export const bootcamp = (version: number): Program<Bootcamp> => ({
     ]
   },
 })
-
-// ---- echoes ----
 
 type Headers = HttpRequest['headers']
 
@@ -106,7 +105,7 @@ function ownAddresses(host: ProgramHost, { local }: HttpRequest): readonly strin
   return ['127.0.0.1', '::1', local.slice(0, local.lastIndexOf(':')), own]
 }
 
-/** The request as it came in: the host and who asks come first. */
+/** The raw request, with Host and User-Agent first. */
 function wireText({ method, path, headers, body }: HttpRequest): string {
   const first = ['host', 'user-agent'].flatMap((name) => headers.filter(([other]) => other.toLowerCase() === name))
   const rest = byName(headers.filter((header) => !first.includes(header)))
@@ -135,7 +134,7 @@ const clientOf = ({ remote }: HttpRequest): string => remote.slice(0, remote.las
 
 const queryText = ({ path }: HttpRequest): string => path.split('?')[1] ?? ''
 
-/** What the proxy in front of the echo takes for the address that was asked. */
+/** The request URI as the echo server's nginx reports it. */
 const uriOf = (request: HttpRequest): string =>
   `http://${headerOf(request, 'host').replace(/:\d+$/, '')}:8080${request.path}`
 
@@ -180,7 +179,7 @@ Request Body:
 
 `
 
-/** `registry.k8s.io/echoserver`, whose answers were laid out anew with 1.5. */
+/** `registry.k8s.io/echoserver`, whose response format changed in 1.5. */
 export const oldEchoServer = serving({
   ports: [8080],
   answer: (request) => plain(oldEcho(request)),

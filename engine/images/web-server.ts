@@ -1,6 +1,6 @@
 /**
- * The frame of every program that does nothing but serve: it listens from the start, answers each request by itself, and
- * goes when it is asked to.
+ * A builder for stateless HTTP server programs, which listen at startup, handle each request independently and exit on
+ * a signal. Also has helpers for requests and responses.
  */
 
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
@@ -8,33 +8,36 @@ import type { Program, ProgramHost, ProgramOutput, SignalName } from './program.
 
 export interface Serving<Host extends ProgramHost = ProgramHost> {
   readonly ports: readonly number[] | ((host: Host) => readonly number[])
-  /** What it prints when it is up. */
+  /** The startup log. */
   readonly banner?: string | ((host: Host) => string)
   readonly answer: (request: HttpRequest, host: Host) => HttpResponse
   /** One line per request, for servers that keep an access log. */
   readonly log?: (request: HttpRequest, response: HttpResponse, host: Host) => string
-  /** Signals that end it, and with which code. */
+  /** The exit code for each signal that stops the server. */
   readonly ends?: Partial<Readonly<Record<SignalName, number>>>
   readonly needsEnvironment?: true
-  /** What it does instead, where it is asked something, does not find the files that it needs, or may not write them. */
+  /**
+   * Returns output that replaces normal startup, such as the result of `-v` or an error about missing or unwritable
+   * files.
+   */
   readonly instead?: (host: Host) => ProgramOutput | undefined
 }
 
-/** An option at the end is a question to a program, and no wish for a server. */
+/** Whether the command line ends with an option such as `-t` or `-s reload`, which does not start a server. */
 export const isAsked = (argv: readonly string[]): boolean => /^-/.test(argv.at(-1) ?? '') || argv.at(-2) === '-s'
 
 const ENDS: Partial<Readonly<Record<SignalName, number>>> = { SIGTERM: 0, SIGINT: 0, SIGQUIT: 0 }
 
 const UP = 'up'
 
-/** Probes are asked so often that servers' access logs leave them out here; in life they are in. */
+/** Kubelet probes are omitted from access logs to keep them small. Real servers log them. */
 export const isProbe = ({ headers }: HttpRequest): boolean =>
   headers.some(([name, value]) => name === 'User-Agent' && value.startsWith('kube-probe/'))
 
 const opened = (listens: readonly number[], stdout: string | undefined): ProgramOutput =>
   stdout === undefined ? { listens } : { listens, stdout }
 
-/** Where neither ports nor banner depend on anything. */
+/** Precomputes the startup output if the ports and the banner are constant. */
 const beginningOf = <Host extends ProgramHost>({
   ports,
   banner,
@@ -83,5 +86,5 @@ export const plain = (body: string, code = 200): HttpResponse => ({
 
 const TAG = /^\s*<(?:!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[\s>]/i
 
-/** Programs written in Go say what a text is by how it begins. */
+/** Detects the content type from the body, like Go's http.DetectContentType. */
 export const sniffed = (body: string): HttpResponse => (TAG.test(body) ? page(body) : plain(body))

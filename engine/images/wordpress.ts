@@ -1,8 +1,8 @@
 /**
- * WordPress as guides bring it up: it wants its database, and then somebody who installs it.
+ * WordPress up to its installation page. It returns a database error until it can reach its database.
  *
  * Upstream: the official image; wp-admin/install.php
- * Left out: installing it, everything after that, whether the database takes its password.
+ * Left out: the installation and everything after it; checking the database password.
  */
 
 import { type HttpRequest, type HttpResponse, pathOf } from '../std/http.ts'
@@ -17,7 +17,7 @@ const titled = (title: string, text: string, code = 200): HttpResponse =>
     code,
   )
 
-/** `wordpress-mysql`, `db:3306` */
+/** WORDPRESS_DB_HOST is a host with an optional port: `wordpress-mysql`, `db:3306`. */
 function findsDatabase(host: ProgramHost): boolean {
   const [name = 'mysql', port = '3306'] = environmentOf(host, 'WORDPRESS_DB_HOST')?.split(':') ?? []
   const request = { method: 'GET', path: '/', headers: [], body: '', remote: '', local: `${name}:${port}` }

@@ -1,10 +1,10 @@
 /**
- * ZooKeeper: an ensemble that keeps what one of its members was told, as long as a majority is there. Members find each other by their
- * names behind a headless Service, and take what they missed from those that have it.
+ * A ZooKeeper ensemble that replicates writes as long as it has a quorum. Members find each other through a headless
+ * Service and catch up from their peers.
  *
  * Upstream: kubernetes-zookeeper 1.0, ZooKeeper 3.4.10
- * Left out: elections (whoever is asked leads), watches, sessions, nodes that are in order or go with their session, access lists; what is
- * stored is written as JSON.
+ * Left out: leader election (the member that receives a request coordinates it), watches, sessions, sequential and
+ * ephemeral znodes, ACLs. Data is stored as JSON.
  */
 import type { Finished } from '../shell/command.ts'
 import { dateText } from '../shell/commands/time.ts'
@@ -24,7 +24,7 @@ interface Entry {
 }
 
 interface Stored {
-  /** The number of the last change. */
+  /** The zxid of the last transaction. */
   readonly last: number
   readonly entries: Readonly<Record<string, Entry>>
 }
@@ -43,8 +43,6 @@ const ROOT: Entry = { data: '', created: 0, createdAt: 0, changed: 0, changedAt:
 
 const NOTHING: Stored = { last: FIRST_CHANGE, entries: { '/zookeeper': ROOT } }
 
-// ---- files ----
-
 function write(host: ProgramHost, path: string, text: string): void {
   const files = host.files()
   for (const directory of ancestors(path).slice(0, -1)) if (!files.stat(directory)) files.makeDirectory(directory)
@@ -61,8 +59,6 @@ function stored(host: ProgramHost, settings: Settings): Stored {
 const keep = (host: ProgramHost, settings: Settings, now: Stored): void =>
   write(host, logPath(settings), JSON.stringify(now))
 
-// ---- members ----
-
 const asked = (path: string, body = ''): HttpRequest => ({
   method: 'POST',
   path,
@@ -72,7 +68,7 @@ const asked = (path: string, body = ''): HttpRequest => ({
   local: '',
 })
 
-/** What a member has; undefined when it does not answer. */
+/** Fetches a peer's data. Returns undefined if it is unreachable. */
 function storedAt(host: ProgramHost, { serverPort }: Settings, member: string): Stored | undefined {
   const answer = host.fetch(member, serverPort, asked('/stored'))
   return isFetchFailure(answer) || answer.code !== 200 ? undefined : (JSON.parse(answer.body) as Stored)
@@ -93,8 +89,6 @@ function ensembleOf(host: ProgramHost, settings: Settings): Ensemble {
   })
   return { latest, reached, hasMajority: 2 * (reached.length + 1) > settings.others.length + 1 }
 }
-
-// ---- what is wanted ----
 
 interface Said {
   readonly text: string
@@ -169,7 +163,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
   },
 }
 
-/** Nothing is read or written without a majority. */
+/** Reads and writes both require a quorum. */
 function obey(host: ProgramHost, settings: Settings, [verb = '', path = '/', ...words]: readonly string[]): string {
   const { latest, reached, hasMajority } = ensembleOf(host, settings)
   if (!hasMajority) return `KeeperErrorCode = ConnectionLoss for ${path}\n`
@@ -179,8 +173,6 @@ function obey(host: ProgramHost, settings: Settings, [verb = '', path = '/', ...
   for (const member of reached) host.fetch(member, settings.serverPort, asked('/keep', JSON.stringify(next)))
   return text
 }
-
-// ---- the server ----
 
 const option = (argv: readonly string[], name: string, otherwise: string): string =>
   argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? otherwise
@@ -211,7 +203,7 @@ log4j.appender.CONSOLE.layout=org.apache.log4j.PatternLayout
 log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n
 `
 
-/** `zk-0` and `zk-0.zk-hs.default.svc.cluster.local` */
+/** Splits the Pod's FQDN, `zk-0.zk-hs.default.svc.cluster.local`, into the hostname and the rest. */
 function namesOf(host: ProgramHost): readonly [name: string, domain: string] {
   const hosts = host.files().read('/etc/hosts')
   const words = isProblem(hosts) ? [] : hosts.split(/\s+/)
@@ -262,8 +254,6 @@ export const zookeeper: Program<Settings | undefined> = {
     return [settings, { response: plain(answer(host, settings, input.request)) }]
   },
 }
-
-// ---- its tools ----
 
 const GREETING = `Connecting to localhost:2181
 

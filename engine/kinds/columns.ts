@@ -1,6 +1,6 @@
 /**
- * The words of which tables are made: columns, and the cells that many kinds share. What `kubectl get` prints is
- * decided here, by the server; kubectl only aligns it.
+ * Column definitions and cell formatters shared by the kinds' tables. The API server decides what `kubectl get` prints;
+ * kubectl only aligns it.
  *
  * Upstream: pkg/printers/internalversion/printers.go
  */
@@ -20,20 +20,19 @@ export const NONE = '<none>'
 export const UNKNOWN = '<unknown>'
 export const UNSET = '<unset>'
 
-/** How long ago a timestamp was. */
 export function age(timestamp: string | null | undefined, nowUnix: Millis): string {
   const then = timestamp ? parseUnix(timestamp) : undefined
   return then === undefined ? UNKNOWN : humanDuration(nowUnix - then)
 }
 
-/** At most three of a list, and how many more there are. */
+/** Lists at most three items, then the number of others. */
 export function firstThree(list: readonly (string | number)[], empty: string): string {
   const shown = list.slice(0, 3).join(',')
   if (shown === '') return empty
   return list.length > 3 ? `${shown} + ${list.length - 3} more...` : shown
 }
 
-/** `a=b,c=d`, by key. */
+/** `a=b,c=d`, sorted by key. */
 export function labelsText(labels: Readonly<Record<string, string>> | undefined): string {
   const keys = Object.keys(labels ?? {})
   return keys.length === 0
@@ -76,7 +75,7 @@ interface NamedImage {
   readonly image?: string
 }
 
-/** The two wide cells that say what a template runs. */
+/** The Containers and Images cells of `-o wide`. */
 export const containerCells = (containers: readonly NamedImage[]): readonly [names: string, images: string] => [
   containers.map(({ name }) => name).join(','),
   containers.map(({ image }) => image ?? '').join(','),

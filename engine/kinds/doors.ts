@@ -1,6 +1,6 @@
 /**
- * Most kinds have two doors: through the main one comes what is wanted, through `status` what was observed, and each keeps the
- * other's half as it was. That is why a controller and its user never overwrite one another.
+ * The registry strategy for kinds with a status subresource. A write to the main resource keeps the old status, and a
+ * write to `status` keeps the old spec, so users and controllers do not overwrite each other.
  *
  * Upstream: pkg/registry/<group>/<kind>/strategy.go
  */
@@ -15,21 +15,20 @@ interface Halves {
 
 type TwoHalves = KubeObject & Halves
 
-/** A creator says what is wanted; what is observed begins empty. */
+/** Resets the status on create. */
 export const withoutStatus =
   <T extends TwoHalves>(initial: NonNullable<T['status']>) =>
   (object: T): T =>
     withField(object, 'status', initial)
 
-/** Keeps the half that this door may not change. */
+/** Restores the half that this subresource cannot change. */
 export const twoDoors = <T extends TwoHalves>(object: T, old: T, subresource: string): T =>
   subresource === 'status' ? withField(object, 'spec', old.spec) : withField(object, 'status', old.status)
 
 export const specChanged = (object: Halves, old: Halves): boolean => !equalJson(object.spec, old.spec)
 
-/** Counts a change, also one of which nothing is left once the server has dropped what it does not keep. */
+/** Increments the generation if `isChange`, even if the changed fields are later dropped. */
 export const counted = <T extends KubeObject>(object: T, old: T, isChange: boolean): T =>
   isChange ? { ...object, metadata: { ...object.metadata, generation: (old.metadata.generation ?? 0) + 1 } } : object
 
-/** The status of a kind that has none of its own to say yet. */
 export const EMPTY_STATUS = {}

@@ -53,7 +53,7 @@ import { clusterRoleBindingKind, roleBindingKind } from './rbac/rolebinding/kind
 import { priorityClassKind } from './scheduling/priorityclass/kind.ts'
 import { storageClassKind } from './storage/storageclass/kind.ts'
 
-/** Each strategy is written for its own type; the registry forgets which, and gives each only its own objects. */
+/** The registry erases each strategy's type, and passes it only objects of its own kind. */
 const strategies: readonly AnyStrategy[] = alike([
   clusterRoleBindingKind,
   clusterRoleKind,

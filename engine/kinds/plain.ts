@@ -1,5 +1,7 @@
 /**
- * Kinds that need no folder: a few defaults, and the columns in which people see them. Everything else about them is generic.
+ * Partial strategies for kinds without a folder of their own, such as CSIDriver, ResourceClaim, FlowSchema,
+ * CertificateSigningRequest and APIService. They extend the generic strategy with defaults, validation and table
+ * columns.
  *
  * Upstream: pkg/printers/internalversion/printers.go, pkg/apis/<group>/v1/defaults.go
  */
@@ -72,7 +74,7 @@ import {
   validateNodeDriversUpdate,
 } from './storage/validate.ts'
 
-/** Between name and age, as nearly every kind is shown. */
+/** Builds a table with these columns between Name and Age. */
 const shown = <T extends KubeObject>(columns: readonly Column[], cells: (object: T) => readonly Cell[]) => ({
   columns: [NAME, ...columns, AGE],
   row: (object: T, nowUnix: number): readonly Cell[] => [
@@ -89,7 +91,7 @@ const conditionOf = (
   type: string,
 ): string | undefined => list?.find((condition) => condition.type === type)?.status
 
-/** Who writes a status is not asked about the rest. */
+/** A status update does not validate the spec. */
 const throughSpec =
   <T>(check: (object: T) => readonly Problem[], ofStatus: (object: T) => readonly Problem[] = () => []) =>
   (object: T, _old: T, door: string): readonly Problem[] =>
@@ -235,7 +237,7 @@ const resourceClaimTemplate = {
   ...BY_NAME,
 }
 
-/** What a claim of devices has come to. */
+/** The STATE column of a ResourceClaim. */
 function claimState({ metadata, status }: ResourceClaim): string {
   return [
     ...(metadata.deletionTimestamp ? ['deleted'] : []),
@@ -293,7 +295,7 @@ const flowSchema = {
     one.spec.matchingPrecedence! - other.spec.matchingPrecedence!,
 }
 
-/** Here a zero is as good as nothing. */
+/** Zero counts as unset. */
 const queuing: Fill<QueuingConfiguration> = (given) => ({
   ...given,
   queues: given.queues || 64,
@@ -334,7 +336,7 @@ const priorityLevel = {
   ),
 }
 
-/** The word for where a request to sign stands, and whether the certificate was given. */
+/** The CONDITION column of a CertificateSigningRequest, such as `Approved,Issued`. */
 export function requestState({ status }: CertificateSigningRequest): string {
   const said = (status?.conditions ?? []).map(({ type }) => type)
   const decision = said.includes('Denied') ? 'Denied' : said.includes('Approved') ? 'Approved' : 'Pending'
@@ -343,7 +345,7 @@ export function requestState({ status }: CertificateSigningRequest): string {
   )
 }
 
-/** Whoever decides need not say when. */
+/** Fills in missing condition timestamps. */
 function withTimes(object: CertificateSigningRequest, now: string): CertificateSigningRequest {
   const { conditions } = object.status ?? {}
   if (!conditions?.some((one) => !one.lastUpdateTime || !one.lastTransitionTime)) return object
@@ -355,7 +357,7 @@ function withTimes(object: CertificateSigningRequest, now: string): CertificateS
   return { ...object, status: { ...object.status, conditions: timed } }
 }
 
-/** Whoever asks was logged in: what a request says about its author is overwritten. */
+/** Overwrites the requester fields with the authenticated user. */
 function withAuthor(object: CertificateSigningRequest, { user }: KindContext): CertificateSigningRequest {
   const { username: _name, uid: _uid, groups: _groups, extra: _extra, ...spec } = object.spec
   const { name, uid, groups, extra } = user
@@ -371,7 +373,7 @@ function withAuthor(object: CertificateSigningRequest, { user }: KindContext): C
   }
 }
 
-/** What was once asked for stays. */
+/** The spec of a CertificateSigningRequest is immutable. */
 const signingRequest = {
   nameFormat: pathSegment,
   prepareUpdate: (
@@ -400,7 +402,7 @@ const availableText = (condition: { readonly status?: string; readonly reason?: 
   return status !== 'True' && reason ? `${status} (${reason})` : status
 }
 
-/** A version of the API that this very server answers for is always there. */
+/** A local APIService is always available. */
 const apiService = {
   ...STATUS_ALONE,
   defaults: filling<APIService>({}, { spec: filling({}, { service: filling({ port: 443 }) }) }),
@@ -453,5 +455,5 @@ const PLAIN_KINDS: Readonly<Record<ResourceName, object>> = {
   'apiservices.apiregistration.k8s.io': apiService,
 }
 
-/** What is added to the generic strategy of a kind. */
+/** The additions to a kind's generic strategy. */
 export const plainKind = (resource: ResourceName): Partial<AnyStrategy> | undefined => PLAIN_KINDS[resource]

@@ -1,5 +1,5 @@
 /**
- * The newer a kind, the narrower its second door: through `status` nothing else changes, not even labels.
+ * For newer kinds, a status update cannot change labels, annotations, finalizers or ownerReferences.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/meta.go (ResetObjectMetaForStatus)
  */
@@ -13,5 +13,5 @@ export function statusAlone<T extends KubeObject>(object: T, old: T, door: strin
   return { ...object, metadata: { ...own, ...Object.fromEntries(kept.filter(([, value]) => value !== undefined)) } }
 }
 
-/** For kinds that prepare an update in no other way. */
+/** For kinds without a `prepareUpdate` of their own. */
 export const STATUS_ALONE = { statusAlone: true, prepareUpdate: statusAlone } as const

@@ -1,5 +1,6 @@
 /**
- * Attaching to what a command has just begun: `run -i` and `debug` wait until their container runs, join it, and tell how it ended.
+ * Attaches to a newly started container for `kubectl run -i` and `kubectl debug`: waits until it runs, streams its I/O
+ * and reports its exit code.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/{run,debug,attach}
  */
@@ -13,7 +14,7 @@ export const ATTACH_NOTES = `All commands and output from this session will be r
 If you don't see a command prompt, try pressing enter.
 `
 
-/** What is to be attached to, and what happens around it. */
+/** The container to attach to, and the options for the session. */
 export interface Attachment {
   readonly namespace: string
   readonly name: string
@@ -21,18 +22,18 @@ export interface Attachment {
   readonly stdin: boolean
   readonly tty: boolean
   readonly quiet: boolean
-  /** It joined a Pod that was there, and nobody starts it again. */
+  /** The target is an ephemeral container, which is never restarted. */
   readonly isEphemeral?: boolean
-  /** The Pod goes when the attachment ends. */
+  /** Delete the Pod when the session ends (`--rm`). */
   readonly removes: boolean
-  /** The seconds that it is given to end, if not its own. */
+  /** Overrides the Pod's termination grace period, in seconds. */
   readonly grace?: number
-  /** How the container ended is how the command ends. */
+  /** The command exits with the container's exit code. */
   readonly tellsEnd: boolean
   readonly until: number
 }
 
-/** How somebody who sat at a terminal comes back. */
+/** The hint on how to reattach, printed when an interactive session ends. */
 export function farewell(
   attachment: Pick<Attachment, 'namespace' | 'name' | 'container' | 'stdin' | 'tty' | 'quiet' | 'isEphemeral'>,
 ): string {
@@ -48,13 +49,12 @@ interface Stage {
   readonly attachment: Attachment
   readonly step: 'starting' | 'attached' | 'ending'
   readonly connection?: Connection
-  /** What the container has asked already. */
+  /** The prompt that the container printed before the attach. */
   readonly prompt?: string
-  /** What was typed before anybody could read it. */
+  /** Input buffered until the stream is open. */
   readonly typed?: string
 }
 
-/** There is nobody left to attach to. */
 const COMPLETED = ['Succeeded', 'Failed']
 
 const podPath = ({ namespace, name }: Attachment): string => `/api/v1/namespaces/${namespace}/pods/${name}`
@@ -96,7 +96,7 @@ function follow(session: Session, stage: Stage): Ending {
   return { goesOn: stage, lookAgainAfter: 100, ...(attachment.stdin && { readsInput: true }) }
 }
 
-/** The log so far. */
+/** Fetches the container's log. */
 function logOf(session: Session, attachment: Attachment): string | Refusal {
   const answer = send(session, {
     method: 'GET',
@@ -109,7 +109,7 @@ function logOf(session: Session, attachment: Attachment): string | Refusal {
   return typeof answer.body === 'string' ? answer.body : ''
 }
 
-/** All that the container has said, in the place of a conversation. */
+/** Prints the container's log when attaching is not possible. */
 function tellLog(session: Session, attachment: Attachment): Ending {
   const log = logOf(session, attachment)
   if (isRefusal(log)) return removed(session, attachment) ?? log
@@ -121,7 +121,7 @@ function join(session: Session, stage: Stage): Ending {
   const { attachment } = stage
   const log = logOf(session, attachment)
   if (isRefusal(log)) complain(session, `warning: couldn't fetch pre-attach logs: ${messageOf(log)}\n`)
-  // A prompt belongs behind the notes, where one types.
+  // An unterminated last line is a prompt, so it is printed after the attach notices.
   const [, lines = '', prompt = ''] = isRefusal(log) ? [] : /^(.*\n)?(.*)$/s.exec(log)!
   say(session, lines)
   const tty = canUseTerminal(session, attachment.tty)

@@ -1,5 +1,6 @@
 /**
- * Commands about the Pods of an object wait for the first one: `kubectl logs job/report` may be typed before the Job has any.
+ * Makes a command wait for the first Pod of a workload. For example, `kubectl logs job/report` can run before the Job
+ * has created a Pod.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/helpers.go
  */
@@ -24,7 +25,7 @@ function waitForPod(invocation: Invocation, run: NonNullable<Command['run']>, { 
   return goOn({ awaited: { place: news.place, until } }, Math.min(200, until - now))
 }
 
-/** The command, which waits as long as --pod-running-timeout says. */
+/** Wraps a command so that it waits up to --pod-running-timeout for a Pod. */
 export function awaitingPods(command: Command & Required<Pick<Command, 'run' | 'follow'>>): Command {
   const run = (invocation: Invocation): Ending => {
     const ending = command.run(invocation)

@@ -1,12 +1,12 @@
 /**
- * What kubectl needs from the world around it: a server that answers at once, files, and the environment it was
- * started in. A terminal of the simulation lends one, and so does a replay. Requests have the shape of HTTP, because
- * that is what the real kubectl sends and what the recordings list.
+ * The environment that kubectl runs in: a synchronous HTTP transport, a file system and environment variables.
+ * Simulated terminals and replay tests each provide one. Requests are HTTP-shaped so that they can be compared with
+ * recordings of the real kubectl.
  */
 import type { Draw } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
 
-/** Names in lower case. */
+/** Header names are lower case. */
 export type RequestHeaders = Readonly<Record<string, string | readonly string[]>> & { readonly accept?: string }
 
 export interface HttpRequest {
@@ -15,71 +15,71 @@ export interface HttpRequest {
   readonly path: string
   readonly query?: Readonly<Record<string, string>>
   readonly headers?: RequestHeaders
-  /** A JSON value, or the text itself. */
+  /** A JSON value or raw text. */
   readonly body?: unknown
   /** The address in the kubeconfig, `https://172.18.0.2:6443`. */
   readonly server: string
   readonly credentials: Credentials
 }
 
-/** Who the kubeconfig says we are. */
+/** The credentials from the kubeconfig. */
 export interface Credentials {
   /** The name of the user in the kubeconfig; empty when it has none. */
   readonly user: string
   readonly token?: string
   readonly username?: string
   readonly password?: string
-  /** In PEM. */
+  /** PEM-encoded. */
   readonly clientCertificate?: string
 }
 
 export interface HttpResponse {
-  /** 0 when nothing answered; `body` is then the network's reason as text. */
+  /** 0 if the connection failed; `body` then holds the network error. */
   readonly code: number
-  /** A JSON value, or text. A watch answers with what has happened until now: `{ events: [{ type, object }] }`. */
+  /** A JSON value or text. A watch returns the events so far: `{ events: [{ type, object }] }`. */
   readonly body: unknown
   readonly headers?: Readonly<Record<string, string>>
   readonly warnings?: readonly string[]
-  /** How long one waits for it; no time when absent. */
+  /** The response latency. Defaults to 0. */
   readonly after?: number
 }
 
-/** A text, or bytes that are not UTF-8. */
+/** Text, or bytes that are not valid UTF-8. */
 export type FileContent = string | readonly number[]
 
 export interface Files {
   readonly read: (path: string) => FileContent | undefined
   readonly write: (path: string, content: string) => void
-  /** Names in a directory, in order; undefined if it is none. */
+  /** The sorted entries of a directory, or undefined if the path is not a directory. */
   readonly list: (path: string) => readonly string[] | undefined
   readonly remove: (path: string) => void
-  /** With all that are missing above it. */
+  /** Also creates missing parents, like `mkdir -p`. */
   readonly makeDirectory: (path: string) => void
 }
 
-/*
- * Streams have no HTTP of their own here. `exec` is a POST with the words of the command in the query, separated by NUL, and
- * `{ stdin, stream? }` as its body; the answer is `{ stdout, stderr, code?, stream? }`, without a code while it runs on. A log that
- * is followed answers all of its text so far, with the header `x-stream-ended: true` when no more will come.
+/**
+ * Streams are modelled as repeated requests. `exec` is a POST with the NUL-separated command in the query and `{ stdin,
+ * stream? }` as its body. The response is `{ stdout, stderr, code?, stream? }`, without a code while the process runs.
+ * A followed log returns all text so far, with the header `x-stream-ended: true` once the stream has closed.
  */
 
 export interface Client {
-  /** The world's time, and the same instant since 1970. */
+  /** The simulation time, and the same instant as Unix time. */
   readonly now: Millis
   readonly nowUnix: Millis
-  /** Chance, for names and ports that this side makes up. */
+  /** Keyed random draws for names and ports that the client generates. */
   readonly draw: Draw
   readonly send: (request: HttpRequest) => HttpResponse
   readonly files: Files
   readonly env: Readonly<Record<string, string>>
   readonly workingDirectory: string
   readonly stdin?: FileContent
-  /** Standard input and output are a person. */
+  /** Standard input and output are a TTY. */
   readonly isTerminal?: boolean
-  /** A person reads what is printed. */
+  /** Standard output is a TTY. */
   readonly printsToTerminal?: boolean
-  /** Helm, where somebody has it: what it prints and how it ends. */
+  /** Runs Helm, if it is installed, and returns its output and exit code. */
   readonly helm?: (argv: readonly string[]) => { readonly out: string; readonly err: string; readonly code?: number }
-  /** Scripts and programs on the PATH, with where they are, for plugins. */
+  /** The paths of the executables on the PATH, for plugin discovery. */
   readonly programs?: () => readonly string[]
 }

@@ -1,6 +1,6 @@
 /**
- * A command of kubectl as data: what it is called, what it takes, what it does. The tree of commands is the source of
- * help, completion and suggestions.
+ * The definition of a kubectl command, like cobra.Command: its name, flags and handlers. Help, completion and
+ * suggestions are derived from the command tree.
  */
 
 import type { Millis } from '../std/time.ts'
@@ -9,16 +9,19 @@ import type { Flags, FlagValues } from './flags.ts'
 import type { Refusal } from './refusal.ts'
 import type { Session } from './session.ts'
 
-/** Plain data that a running command needs in order to go on later. */
+/** Serializable state from which a long-running command resumes. */
 export type Progress = object
 
-/** A command goes on: what it remembers, and when to look again at the latest. */
+/** The result of a command that is still running: its saved state and the maximum delay until it is resumed. */
 export interface GoesOn {
   readonly goesOn: Progress
   readonly lookAgainAfter: Millis
-  /** Another program must run first at the same terminal; `ended` then tells `follow` how it went. */
+  /** A program to run first in the same terminal. `follow` receives its result as `ended`. */
   readonly runs?: readonly string[]
-  /** What is typed goes to it: the client's stdin of the next look holds what is new. `keys`: Ctrl-C too. */
+  /**
+   * The command reads terminal input; on resume, the client's stdin holds the new input. With `keys` it also receives
+   * Ctrl-C.
+   */
   readonly readsInput?: boolean | 'keys'
 }
 
@@ -28,13 +31,13 @@ export interface Invocation {
   /** `kubectl create secret tls` */
   readonly path: string
   readonly args: readonly string[]
-  /** How many of the arguments stand before `--`; -1 without it. */
+  /** The number of arguments before `--`, or -1 if there is no `--`. */
   readonly dashAt: number
   readonly flags: FlagValues
   readonly session: Session
 }
 
-/** How a program ended that a command had run. */
+/** The result of a program that a command started. */
 export interface EndedProgram {
   readonly code: number
   readonly output: string
@@ -53,7 +56,7 @@ export type CommandGroup =
 export interface Command {
   readonly name: string
   readonly aliases?: readonly string[]
-  /** What follows the name on the usage line. */
+  /** The argument synopsis that follows the name in the usage line. */
   readonly usage: string
   readonly short: string
   readonly help?: string
@@ -63,19 +66,19 @@ export interface Command {
   readonly group?: CommandGroup
   readonly hidden?: true
   readonly deprecated?: string
-  /** Without it the command only has sub-commands, and prints its help. */
+  /** If absent, the command only has subcommands and prints its help. */
   readonly run?: (invocation: Invocation) => Ending
-  /** Goes on where `run` or the last `follow` left off. */
+  /** Resumes the command from the state that `run` or the previous `follow` returned. */
   readonly follow?: (invocation: Invocation, progress: Progress, ended?: EndedProgram) => Ending
-  /** What to offer for the next argument: kinds, names, own words. */
+  /** Returns completions for the next argument. */
   readonly complete?: (invocation: Invocation, prefix: string) => readonly string[] | Completion | undefined
   /** `--help` shows an empty line. */
   readonly hasNoHelp?: true
-  /** A command with sub-commands that ends well when it is called alone. */
+  /** A parent command that exits with 0 when it is run without a subcommand. */
   readonly helpIsEnough?: true
-  /** Where help goes when sub-commands are missing. */
+  /** The stream that help is printed to when the subcommand is missing. */
   readonly helpOn?: 'out'
-  /** The exit code of every refusal, where it is not 1. */
+  /** The exit code for errors. Defaults to 1. */
   readonly exit?: number
 }
 

@@ -1,6 +1,6 @@
 /**
- * Completion of plugins: their names, and what a program beside one says of its arguments. For `kubectl-shop` that is
- * `kubectl_complete-shop`.
+ * Shell completion for plugins. Arguments are completed by a companion executable: `kubectl_complete-shop` for
+ * `kubectl-shop`.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/plugin/plugin_completion.go
  */
@@ -13,10 +13,10 @@ import { baseName } from './paths.ts'
 
 export const described = (name: string, about: string): string => `${name}\t${about}`
 
-/** Plugins do not take the flags that every command takes. */
+/** Plugins do not inherit the global flags. */
 export const CLEARED = '[Debug] Cleared global flags for plugin completion\n'
 
-/** The words that call each plugin: `kubectl-deep-er_and` is `deep er-and`. */
+/** The command path of each plugin: `kubectl-deep-er_and` is `deep er-and`. */
 const pluginPaths = ({ programs }: Client): readonly (readonly string[])[] =>
   (programs?.() ?? [])
     .map(baseName)
@@ -24,7 +24,7 @@ const pluginPaths = ({ programs }: Client): readonly (readonly string[])[] =>
     .map((name) => name.split('-').slice(1))
     .map((words) => words.map((word) => word.replaceAll('_', '-')))
 
-/** Commands that plugins add below a path of words, each once. */
+/** The distinct subcommands that plugins add under a command path. */
 export function pluginCommands(
   { commands = [] }: Command,
   path: readonly string[],
@@ -37,7 +37,7 @@ export function pluginCommands(
     .map((name) => ({ name, short: `The command ${name} is a plugin installed by the user` }))
 }
 
-/** How many of the words name a plugin. */
+/** The number of leading words that name a plugin. */
 function pluginDepth(root: Command, words: readonly string[], client: Client): number {
   const isNamed = (depth: number): boolean =>
     pluginCommands(root, words.slice(0, depth), client).some(({ name }) => name === words[depth])
@@ -46,7 +46,7 @@ function pluginDepth(root: Command, words: readonly string[], client: Client): n
   return depth
 }
 
-/** What may follow a plugin's name, if that is what the line begins with. */
+/** Completes a line that starts with a plugin's name. Returns undefined for other lines. */
 export function pluginLine(
   root: Command,
   words: readonly string[],
@@ -83,7 +83,7 @@ export function pluginLine(
   }
 }
 
-/** The program's lines; the last may be a hint to the shell. */
+/** Parses the completion executable's output. The last line can be a directive. */
 function saidBy({ code, output }: EndedProgram): Completion {
   const lines = code === 0 ? output.split('\n').filter((line) => line !== '') : []
   const hint = /^:(\d+)$/.exec(lines.at(-1) ?? '')

@@ -1,5 +1,6 @@
 /**
- * Words that complete an argument or a flag's value: kinds the server knows, names of objects, contexts, formats.
+ * Completion functions for arguments and flag values: resource types, object names, containers, ports, contexts and
+ * output formats.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/util/completion/completion.go
  */
@@ -19,7 +20,7 @@ const words = (list: readonly string[], prefix: string): Completion => ({
   directive: NO_FILES,
 })
 
-/** Types that can be read, as `get` takes them. */
+/** The names of the resource types that support a verb. */
 export function typeNames({ session }: Invocation, verb = 'get'): readonly string[] {
   const resources = discover(session)
   if (isRefusal(resources)) return []
@@ -29,10 +30,10 @@ export function typeNames({ session }: Invocation, verb = 'get'): readonly strin
     .map(resourceName)
 }
 
-/** As many objects are asked for at a time. */
+/** The page size of list requests. */
 const CHUNK = '500'
 
-/** Names of all objects of types with commas between them, in the namespace at hand or in another one. */
+/** The object names of comma-separated types, in the given or the current namespace. */
 export const objectNames = (invocation: Invocation, types: string, namespace?: string): readonly string[] =>
   types.split(',').flatMap((type) => namesOf(invocation, type, namespace))
 
@@ -76,7 +77,7 @@ function objectNamed(session: Session, ...args: readonly string[]): TreeMap | un
   return isRefusal(found) ? undefined : found.targets[0]?.object
 }
 
-/** The Pod that an argument means, asked for by its own name in the end. */
+/** Resolves `NAME` or `TYPE/NAME` to a Pod. Like upstream, it then fetches that Pod by name. */
 function podNamed(session: Session, name: string): TreeMap | undefined {
   if (!name.includes('/')) return objectNamed(session, 'pod', name)
   const owner = objectNamed(session, name)
@@ -84,13 +85,13 @@ function podNamed(session: Session, name: string): TreeMap | undefined {
   return !choice || isRefusal(choice) ? undefined : objectNamed(session, 'pod', nameAt(choice.pod))
 }
 
-/** Containers of the Pod that the first argument means. */
+/** The containers of the Pod that the first argument refers to. */
 function containerNames({ args, session }: Invocation): readonly string[] {
   const pod = args[0] === undefined ? undefined : podNamed(session, args[0])
   return ['initContainers', 'containers'].flatMap((field) => listAt(pod, 'spec', field).map(({ name }) => String(name)))
 }
 
-/** `8080:8080`, with what was begun as the near side. */
+/** Port pairs such as `8080:8080`. A typed prefix is kept as the local port. */
 function portPairs({ args, session }: Invocation, prefix: string): readonly string[] {
   const [type = '', name] = args[0]!.split('/')
   const isService = name !== undefined && ['service', 'services', 'svc'].includes(type)
@@ -102,7 +103,7 @@ function portPairs({ args, session }: Invocation, prefix: string): readonly stri
   return ports.map((port) => `${prefix.split(':')[0] || String(port)}:${String(port)}`)
 }
 
-/** Values that only one command offers. */
+/** Completions that are specific to one command's flag. */
 const OWN: Readonly<Record<string, (invocation: Invocation) => readonly string[]>> = {
   'get output': () => GET_OUTPUTS,
   'kustomize load-restrictor': () => ['LoadRestrictionsNone', 'LoadRestrictionsRootOnly'],
@@ -116,7 +117,7 @@ const IN_KUBECONFIG: Readonly<Record<string, 'contexts' | 'clusters' | 'users'>>
   user: 'users',
 }
 
-/** Values for one flag; most have none to offer. */
+/** Completes a flag's value. Most flags have no completions. */
 export function completeFlagValue(invocation: Invocation, command: Command, flag: string, prefix: string): Completion {
   const own = OWN[`${command.name} ${flag}`]
   if (own) return words(own(invocation), prefix)
@@ -130,19 +131,22 @@ export function completeFlagValue(invocation: Invocation, command: Command, flag
       return { words: ['json', 'yaml', 'yml'], directive: FILTER_EXTENSIONS }
     default:
   }
-  // A command's own flag of the same name means something else.
+  // A command's own flag shadows the global flag of the same name.
   const part = flag in command.flags ? undefined : IN_KUBECONFIG[flag]
   return part ? words(configNames(invocation, part), prefix) : { words: [], directive: 0 }
 }
 
-/** Types, as a command takes them: all that can be read when it names none. A list of types ends in the one that is typed. */
+/**
+ * Completes a type from `types`, or from discovery if that is empty. In a comma-separated list, only the last item is
+ * completed.
+ */
 function typesFor(invocation: Invocation, types: readonly string[], prefix: string): readonly string[] {
   if (types.length > 0) return words(types, prefix).words
   const before = prefix.slice(0, prefix.lastIndexOf(',') + 1)
   return words(typeNames(invocation), prefix.slice(before.length)).words.map((name) => before + name)
 }
 
-/** Names of one type; those that stand on the line are not said again. */
+/** The object names of one type, except those already on the command line. */
 const namesBut = (
   invocation: Invocation,
   type: string,
@@ -153,13 +157,13 @@ const namesBut = (
     .map(shown)
     .filter((name) => !taken.includes(name))
 
-/** Which types a command takes, and whether only one object. */
+/** The types that a command accepts, and whether it takes only one object. */
 interface Wanted {
   readonly types?: readonly string[]
   readonly single?: boolean
 }
 
-/** `type name name …` or `type/name type/name …`: what `get`, `delete`, `describe` take. */
+/** Completes `type name name …` or `type/name type/name …`, as `get`, `delete` and `describe` accept them. */
 export function typeThenNames(
   invocation: Invocation,
   prefix: string,
@@ -183,7 +187,7 @@ export function typeThenNames(
   return { words: found.map((type) => `${type}/`), directive: NO_FILES | NO_SPACE }
 }
 
-/** The same for commands that know only some types. */
+/** Like `typeThenNames`, restricted to some types. */
 export const someTypesThenNames =
   (types: readonly string[], single = false) =>
   (invocation: Invocation, prefix: string): Completion =>
@@ -200,15 +204,15 @@ const WITH_PODS = [
   'statefulsets/',
 ]
 
-/** Then one of its containers. */
+/** Completes a Pod, then one of its containers. */
 export const podThenContainer = (invocation: Invocation, prefix: string): Completion =>
   invocation.args.length === 1 ? words(containerNames(invocation), prefix) : podThenNothing(invocation, prefix)
 
-/** Then one of its ports. */
+/** Completes a Pod, then one of its ports. */
 export const podThenPort = (invocation: Invocation, prefix: string): Completion =>
   invocation.args.length === 1 ? words(portPairs(invocation, prefix), prefix) : podThenNothing(invocation, prefix)
 
-/** A Pod, or something that has Pods. No space is wanted where only types are left, for a name must follow. */
+/** Completes a Pod or a type that has Pods. If only types match, no space is appended, because a name must follow. */
 export function podThenNothing(invocation: Invocation, prefix: string): Completion {
   if (invocation.args.length > 0) return NO_COMPLETION
   if (prefix.includes('/')) return typeThenNames(invocation, prefix)
@@ -217,7 +221,7 @@ export function podThenNothing(invocation: Invocation, prefix: string): Completi
   return { words: [...pods, ...words(WITH_PODS, prefix).words], directive }
 }
 
-/** What the command itself offers; files when it says nothing of its arguments. */
+/** Runs the command's own completion. Without one, the shell completes file names. */
 export function completeArguments(invocation: Invocation, command: Command, prefix: string): Completion {
   const offered = command.complete?.(invocation, prefix)
   if (offered === undefined) return { words: [], directive: 0 }

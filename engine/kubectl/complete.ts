@@ -1,6 +1,6 @@
 /**
- * Completion: what may come next on a line. The real kubectl answers `__complete` with lines of words and descriptions and a
- * last line of hints for the shell; a terminal uses the words.
+ * `kubectl __complete`: computes shell completions with cobra's protocol, one candidate and description per line,
+ * followed by a directive.
  *
  * Upstream: github.com/spf13/cobra/completions.go, staging/src/k8s.io/kubectl/pkg/util/completion
  */
@@ -25,7 +25,7 @@ function subcommands(root: Command, command: Command, prefix: string, client: Cl
     .map(({ name, short }) => described(name, short))
 }
 
-/** The tree of commands with `help`, which takes the name of any of them. */
+/** Adds the `help` command, which completes command names, to the tree. */
 function withHelp(commands: Command, client: Client): Command {
   const help: Command = {
     name: 'help',
@@ -41,7 +41,7 @@ function withHelp(commands: Command, client: Client): Command {
   return root
 }
 
-/** A command with its flags, and the words after its name but for the last one. */
+/** The resolved command, and the names of the flags that are already set (`given`). */
 interface Line extends FoundCommand {
   readonly root: Command
   readonly given: readonly string[]
@@ -49,7 +49,7 @@ interface Line extends FoundCommand {
 
 const REPEATED: readonly FlagKind[] = ['stringSlice', 'stringArray', 'pairs']
 
-/** Flags that may still be given: those of every command first. Those that must be given stand for all others. */
+/** Completes flag names, global flags first. If required flags are missing, only they are offered. */
 function flagNames({ root, command, flags, given }: Line, prefix: string): readonly string[] {
   const all: Flags = { ...flags, help: { kind: 'bool', short: 'h', help: `help for ${command.name}` } }
   const isOwn = (name: string): boolean => command === root || name in command.flags || name === 'help'
@@ -66,24 +66,24 @@ function flagNames({ root, command, flags, given }: Line, prefix: string): reado
   return required.length > 0 ? required : offered
 }
 
-/** Flags without which the command does nothing are offered before anything else. */
+/** The required flags that are not set yet. */
 const requiredFlags = ({ flags }: Command, given: readonly string[], prefix: string): readonly string[] =>
   Object.keys(flags)
     .filter((name) => flags[name]!.required && !given.includes(name) && `--${name}`.startsWith(prefix))
     .map((name) => described(`--${name}`, flags[name]!.help))
 
-/** The last word: of a flag's value, or of an argument when there is no flag. */
+/** The word being completed: the value of `flag` if that is set, otherwise an argument. */
 interface LastWord {
   readonly flag?: string
   readonly prefix: string
-  /** The words before it that are finished. */
+  /** The complete words before it. */
   readonly settled: readonly string[]
   readonly problem?: string
 }
 
 const NAMES_FLAG = /^(?:--([^=]+)|-[^-=]*([^-=]))$/s
 
-/** `-o=…` and `--output=…` hold a flag and its value; after `-o` or `--output` its value is being typed. */
+/** Detects whether a flag's value is being completed: `-o=…`, `--output=…`, or the word after `-o` or `--output`. */
 function lastWord({ command, flags, words }: FoundCommand, prefix: string): LastWord {
   const equals = prefix.startsWith('-') ? prefix.indexOf('=') : -1
   if (equals < 0 && prefix.startsWith('-')) return { prefix, settled: words }
@@ -112,7 +112,7 @@ interface Completed {
 
 const failed = (problem: string): Completed => ({ completion: NOTHING, err: `[Debug] [Error] ${problem}\n` })
 
-/** What a flag's value, a flag or an argument may be. */
+/** Completes a flag value, a flag name, a subcommand or an argument. */
 function offers(line: Line, invocation: Invocation, { flag, prefix }: LastWord, client: Client): Completion {
   const { root, command, given } = line
   const endsFlags = invocation.dashAt >= 0
@@ -128,7 +128,7 @@ function offers(line: Line, invocation: Invocation, { flag, prefix }: LastWord, 
   }
 }
 
-/** What may stand in place of the last word. */
+/** Computes the completions for the last word. */
 function completionsFor(root: Command, words: readonly string[], client: Client): Completed {
   const prefix = words.at(-1) ?? ''
   const before = words.slice(0, -1)
@@ -151,7 +151,7 @@ function completionsFor(root: Command, words: readonly string[], client: Client)
   return { completion, err: session.said.err }
 }
 
-/** `kubectl __complete …`, as shells call it. */
+/** Handles `kubectl __complete …`. */
 export function completeLine(
   commands: Command,
   words: readonly string[],
@@ -163,6 +163,6 @@ export function completeLine(
   if (plugin) return plugin
   const { completion, err } = completionsFor(root, words, client)
   const outcome = completionOutcome(completion, err, withDescriptions)
-  // This one command is told to say everything on standard output.
+  // Upstream redirects the `options` command's error stream to standard output.
   return words[0] === 'options' && words.length > 1 ? { ...outcome, out: outcome.out + outcome.err, err: '' } : outcome
 }

@@ -1,14 +1,18 @@
-/** What completion answers: words, and a hint to the shell what else it may do. Upstream: github.com/spf13/cobra. */
+/**
+ * The result of shell completion: candidates and a ShellCompDirective.
+ *
+ * Upstream: github.com/spf13/cobra
+ */
 
 import type { Outcome } from './outcome.ts'
 
-/** cobra's hints, as numbers that add up. */
+/** cobra's ShellCompDirective bit flags. */
 export const NO_SPACE = 2
 export const NO_FILES = 4
 export const FILTER_EXTENSIONS = 8
 
 export interface Completion {
-  /** Each perhaps with a tab and a description. */
+  /** Each candidate can be followed by a tab and a description. */
   readonly words: readonly string[]
   readonly directive: number
 }
@@ -29,7 +33,7 @@ const directiveText = (directive: number): string =>
     .map(([, name]) => name)
     .join(', ') || 'ShellCompDirectiveDefault'
 
-/** As shells read it: a word a line, the hint in the last. */
+/** Formats the result for the shell: one candidate per line, then `:DIRECTIVE`. */
 export function completionOutcome({ words, directive }: Completion, err: string, withDescriptions: boolean): Outcome {
   const shown = withDescriptions ? words : words.map((word) => word.split('\t')[0]!)
   const out = [...shown.map((word) => word.trim()), `:${directive}`].map((line) => `${line}\n`).join('')

@@ -1,9 +1,9 @@
 /**
- * What kinds the server knows: their paths, short names and categories. kubectl learns it from the server, keeps it for a
- * while in a file, and turns `deploy`, `deployments.apps` and `all` into resources with it.
+ * The discovery client and REST mapper. It fetches the server's resources, caches them on disk, and resolves names such
+ * as `deploy`, `deployments.apps` and `all`.
  *
- * Upstream: staging/src/k8s.io/client-go/discovery, restmapper. Left out: the cache does not grow old by itself; a
- * kind that is not in it is asked for again.
+ * Upstream: staging/src/k8s.io/client-go/discovery, restmapper
+ * Left out: the cache's TTL. The cache is refreshed when a lookup misses.
  */
 
 import { goQuote } from '../std/go-text.ts'
@@ -80,7 +80,7 @@ const cachePath = (session: Session, server: string): string => {
 export const klog = (session: Session, level: LogLevel, where: string, text: string): void =>
   complain(session, klogLine(level, session.client.nowUnix, where, text, PROCESS))
 
-/** What is said each time discovery fails to reach the server. */
+/** Logs the error that client-go prints for each discovery attempt that cannot reach the server. */
 export function complainUnreachable(session: Session, refusal: Refusal): void {
   if (refusal.by !== 'network') return
   klog(
@@ -93,10 +93,10 @@ export function complainUnreachable(session: Session, refusal: Refusal): void {
 
 const memory = new WeakMap<object, readonly Resource[]>()
 
-/** Runs of kubectl that have asked the server: they do not ask twice. */
+/** The kubectl invocations that have already fetched discovery. They do not fetch it again on a miss. */
 const fresh = new WeakSet<object>()
 
-/** How long discovery waits, unless --request-timeout says otherwise. */
+/** The default discovery timeout. --request-timeout overrides it. */
 const DISCOVERY_TIMEOUT = { timeout: '32s' }
 
 function fetchResources(session: Session): readonly Resource[] | Refusal {
@@ -127,7 +127,7 @@ function remember(session: Session, resources: readonly Resource[]): void {
   memory.set(session.said, resources)
 }
 
-/** The same file is read again by each run of kubectl. */
+/** Memoized, because every kubectl invocation reads the same cache file. */
 const resourcesInCache = rememberedByText((text) => JSON.parse(text) as readonly Resource[])
 
 function remembered(session: Session): readonly Resource[] | undefined {
@@ -143,8 +143,8 @@ function remembered(session: Session): readonly Resource[] | undefined {
 }
 
 /**
- * Everything the server serves. `attempts` is how often client-go tries before it gives up, which shows in what it
- * complains about.
+ * Returns all resources, from the cache if possible. `attempts` is the number of times client-go would try, which
+ * determines how often a connection error is logged.
  */
 export function discover(session: Session, attempts = 1): readonly Resource[] | Refusal {
   const known = remembered(session)
@@ -154,7 +154,7 @@ export function discover(session: Session, attempts = 1): readonly Resource[] | 
   return resources
 }
 
-/** Forgets what is remembered and asks the server again. */
+/** Bypasses and refreshes the cache. */
 export const discoverAgain = (session: Session): readonly Resource[] | Refusal => fetchResources(session)
 
 export const resourceName = ({ plural, group }: Resource): string => (group ? `${plural}.${group}` : plural)
@@ -165,7 +165,7 @@ export const groupKind = ({ kind, group }: Resource): string => (group ? `${kind
 export const groupVersion = ({ group, version }: { readonly group: string; readonly version: string }): string =>
   group ? `${group}/${version}` : version
 
-/** `apps/v1` in its two halves. */
+/** Splits `apps/v1` into group and version. */
 export function splitGroupVersion(apiVersion: string): { readonly group: string; readonly version: string } {
   const slash = apiVersion.indexOf('/')
   return slash < 0
@@ -173,7 +173,7 @@ export function splitGroupVersion(apiVersion: string): { readonly group: string;
     : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) }
 }
 
-/** One per group: the version that the server lists first. */
+/** Keeps only the preferred version of each resource, which the server lists first. */
 export function preferredOnly(resources: readonly Resource[]): readonly Resource[] {
   const seen = new Map<string, Resource>()
   for (const resource of resources) {
@@ -183,7 +183,7 @@ export function preferredOnly(resources: readonly Resource[]): readonly Resource
   return [...seen.values()]
 }
 
-/** Only short names mind how they are written. */
+/** Only short names are case-sensitive. */
 const isNamed = ({ plural, singular, kind, shortNames }: Resource, name: string): boolean =>
   [plural, singular, kind.toLowerCase()].includes(name.toLowerCase()) || shortNames.includes(name)
 
@@ -193,7 +193,7 @@ interface Asked {
   readonly version?: string
 }
 
-/** The ways `deployments.v1.apps` may be meant, the most exact first. */
+/** The possible interpretations of `deployments.v1.apps`, most specific first. */
 function readings(text: string): readonly Asked[] {
   const [name = '', first, ...rest] = text.split('.')
   if (first === undefined) return [{ name }]
@@ -206,7 +206,7 @@ const isAsked = (resource: Resource, asked: Asked): boolean =>
   (asked.version === undefined || resource.version === asked.version) &&
   (asked.group === undefined || resource.group === asked.group || resource.group.startsWith(`${asked.group}.`))
 
-/** Upstream forgets the version when a short name is written out. */
+/** Upstream drops the version when it expands a short name. */
 const preferredOf = (resources: readonly Resource[], { group, plural }: Resource): Resource | undefined =>
   resources.find((resource) => resource.group === group && resource.plural === plural)
 
@@ -219,7 +219,7 @@ export const findResource = (resources: readonly Resource[], text: string): Reso
   return undefined
 }
 
-/** A short name leads to the resource that the server lists first, and others may have it, too. */
+/** Warns if a short name is ambiguous. It resolves to the resource that the server lists first. */
 function warnOfOthers(session: Session, resources: readonly Resource[], text: string): void {
   const named = resources.filter(({ shortNames }) => shortNames.includes(text))
   const isWhole = resources.some(({ plural, singular }) => plural === text || singular === text)
@@ -228,7 +228,7 @@ function warnOfOthers(session: Session, resources: readonly Resource[], text: st
     warn(session, `short name ${goQuote(text)} could also match lower priority resource ${name}`)
 }
 
-/** A type as people write it: plural, singular, short name or kind, with or without version and group. */
+/** Resolves a plural, singular, short name or kind, with an optional version and group. */
 export function resourceFor(session: Session, text: string, attempts = 4): Resource | Refusal {
   const resources = discover(session, attempts)
   if (isRefusal(resources)) return resources
@@ -253,7 +253,7 @@ export function resourceForKind(session: Session, apiVersion: string, kind: stri
   return isRefusal(again) ? again : again.find(matches)
 }
 
-/** The resources of a category such as `all`, in the server's order; undefined if there is none of that name. */
+/** Expands a category such as `all`, in the server's order. Undefined if there is no such category. */
 export function categoryOf(session: Session, name: string): readonly string[] | Refusal | undefined {
   const resources = discover(session)
   if (isRefusal(resources)) return undefined

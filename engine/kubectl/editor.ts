@@ -1,8 +1,9 @@
 /**
- * Objects in an editor. The editor is another program at the same terminal: the command ends for the moment with the wish to run it, and
- * goes on when it has ended. What cannot be used is shown again with the reason above it, until it is mended or left as it is.
+ * The edit loop of `kubectl edit` and related commands. The command is suspended while the editor runs in the same
+ * terminal. A rejected edit is reopened with the errors as comments, until it is fixed or saved unchanged.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/editor. Left out: --windows-line-endings.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/editor
+ * Left out: --windows-line-endings.
  */
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
@@ -18,29 +19,29 @@ import { complain, type Session, say } from './session.ts'
 import { namespaceOf, planTargets, type Target } from './targets.ts'
 import { validator } from './validation.ts'
 
-/** Why an edit was not taken, as it stands above the object when it is shown again. */
+/** The reason that an edit was rejected, shown above the object when the editor reopens. */
 export interface Reason {
   readonly head: string
   readonly details: readonly string[]
 }
 
-/** What is in the editor. Plain data: it is kept while the editor runs. */
+/** The serializable state of an edit while the editor runs. */
 export interface Edit {
   readonly file: string
   readonly heading: string
-  /** What it is called when it is invalid: `configmaps "a"`. */
+  /** The object's name in errors: `configmaps "a"`. */
   readonly about: string
   readonly original: string
-  /** What was saved and not taken the last time. */
+  /** The content that was rejected last. */
   readonly refused?: string
-  /** What the editor is about to show again. */
+  /** The content to reopen the editor with. */
   readonly shows?: string
 }
 
-/** An editor does not open at once: one that nobody sits at may be opened again and again, and must leave time for Ctrl-C. */
+/** The delay before the editor reopens. A non-interactive editor can loop forever, so this leaves time for Ctrl-C. */
 const OPENS_AFTER: Millis = 100
 
-/** What became of what was saved: nothing is left to do, or it is to be edited again. */
+/** The result of a save: success, a fatal error, or the reasons to reopen the editor. */
 export type Verdict = undefined | Refusal | readonly Reason[]
 
 export const HEADING =
@@ -52,7 +53,7 @@ const withoutComments = (text: string): string =>
     .filter((line) => !line.trimStart().startsWith('#'))
     .join('\n')
 
-/** Every line of a reason is a comment. */
+/** Formats a reason as comment lines. */
 function told({ head, details }: Reason): string {
   const lines = [`${head}${details.length > 0 ? ':' : ''}`, ...details.map((detail) => `* ${detail}`), '']
   return lines.map((line) => `${`# ${line.replaceAll('\n', '\n# ')}`.trimEnd()}\n`).join('')
@@ -71,11 +72,11 @@ function runEditor(session: Session, state: Progress, edit: Edit, text: string):
   return { goesOn: { ...state, edit }, lookAgainAfter: 1000, runs }
 }
 
-/** A name that no other edit has. */
+/** A unique temporary file name. */
 const fileFor = ({ client }: Session, extension: string): string =>
   `${client.env.TMPDIR || '/tmp'}/kubectl-edit-${1_000_000_000 + (Math.floor(client.now) % 1_000_000_000)}.${extension}`
 
-/** Puts objects into the editor, several as a list. `state` is what the command needs in order to go on. */
+/** Opens the editor on the objects, as a List if there are several. `state` is saved for the command to resume with. */
 export function openEditor(
   { flags, session }: Invocation,
   objects: readonly TreeMap[],
@@ -92,7 +93,7 @@ export function openEditor(
   return runEditor(session, state, edit, edit.heading + original)
 }
 
-/** What was typed is not lost. */
+/** Reports where the user's changes were saved, and returns the error. */
 function keeping({ session }: Invocation, { file }: Edit, refusal: Refusal): Refusal {
   complain(session, `A copy of your changes has been stored to ${goQuote(file)}\n`)
   return refusal
@@ -104,7 +105,7 @@ function againWith(progress: Progress, saved: string, reasons: readonly Reason[]
   return goOn({ ...progress, edit: { ...edit, refused: saved, shows } }, OPENS_AFTER)
 }
 
-/** Whether it is an object at all. */
+/** Parses and validates the saved content. Returns an error message if it is invalid. */
 function shapeProblem(invocation: Invocation, saved: string): string | undefined {
   const parsed = parseYaml(saved, { allowsRepeated: true })
   if (!parsed.ok) return `yaml: ${parsed.problem.says}`
@@ -142,7 +143,7 @@ function failedEditor(invocation: Invocation, edit: Edit, code: number): Refusal
   return edit.refused === undefined ? refusal : keeping(invocation, edit, refusal)
 }
 
-/** Looks at what was saved; `accept` does with the objects what the command is for. */
+/** Processes the saved file once the editor exits. `accept` performs the command's action on the edited objects. */
 export function afterEditor(
   invocation: Invocation,
   progress: Progress,
@@ -189,7 +190,7 @@ export const resourceText = ({ resource }: Target): string =>
 /** `configmaps "a"` */
 export const aboutTarget = (target: Target): string => `${resourceText(target)} ${goQuote(target.name)}`
 
-/** The notes of who owns which field are not shown, and come back with what is sent. */
+/** Restores managedFields, which is hidden from the editor. */
 export function withManagersOf(edited: TreeMap, original: TreeMap): TreeMap {
   const [metadata, before] = [edited.metadata, original.metadata]
   if (!isMap(metadata) || !isMap(before) || before.managedFields === undefined) return edited

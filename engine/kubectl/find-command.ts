@@ -1,9 +1,12 @@
-/** From words to a command: walking down the tree as far as the words name one. Upstream: github.com/spf13/cobra. */
+/**
+ * Resolves command-line arguments to a command by walking the command tree, like cobra's Find.
+ *
+ * Upstream: github.com/spf13/cobra
+ */
 import type { Command } from './command.ts'
 import { type Flags, flagByShort } from './flags.ts'
 import { GLOBAL_FLAGS } from './global-flags.ts'
 
-/** What a tree of commands is made of. */
 interface Findable {
   readonly name: string
   readonly aliases?: readonly string[]
@@ -13,13 +16,13 @@ interface Findable {
 
 export interface FoundCommand<Kind extends Findable = Command> {
   readonly command: Kind
-  /** The names as registered, `kubectl create configmap`. */
+  /** The canonical command path, such as `kubectl create configmap`. */
   readonly path: string
   readonly words: readonly string[]
   readonly flags: Flags
 }
 
-/** Whether this flag, written alone, takes the next word, as one does that nobody knows. */
+/** Whether a flag consumes the next argument. Unknown flags do. */
 function takesNext(flags: Flags, word: string): boolean {
   if (word.includes('=')) return false
   const name = word.startsWith('--') ? word.slice(2) : flagByShort(flags, word.at(-1)!)
@@ -28,7 +31,7 @@ function takesNext(flags: Flags, word: string): boolean {
   return word.startsWith('--') || word.length === 2
 }
 
-/** The place of the first word that is no flag and no flag's value. */
+/** The index of the first argument that is neither a flag nor a flag's value. */
 export function firstWord(flags: Flags, words: readonly string[]): number {
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!
@@ -42,7 +45,7 @@ export function firstWord(flags: Flags, words: readonly string[]): number {
 export const commandNamed = <Kind extends Findable>(commands: readonly Kind[], name: string): Kind | undefined =>
   commands.find((command) => command.name === name || command.aliases?.includes(name))
 
-/** `everywhere` are the flags that each of them takes. */
+/** `persistentFlags` are inherited by every command. */
 export function findCommand<Kind extends Findable>(
   words: readonly string[],
   command: Kind,

@@ -27,7 +27,7 @@ export const ALL_NAMESPACES_FLAG: Flags = {
 
 export const LOCAL_FLAG: Flags = { local: { kind: 'bool', help: 'Operate on the file without contacting the server.' } }
 
-/** The annotation that --record writes anew each time. */
+/** The annotation that --record sets. */
 export const CHANGE_CAUSE = 'kubernetes.io/change-cause'
 
 export const RECORD_FLAG: Flags = {
@@ -46,7 +46,7 @@ export const SUBRESOURCE_FLAG: Flags = {
   subresource: { kind: 'string', help: 'The subresource to operate on: status, scale or resize.' },
 }
 
-/** What a command that changes objects takes. */
+/** The flags of commands that modify objects. */
 export const changeFlags = (manager: string): Flags => ({
   ...DRY_RUN_FLAG,
   ...fieldManagerFlag(manager),

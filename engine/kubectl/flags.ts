@@ -1,9 +1,9 @@
 /**
- * Flags of the command line, read the way every kubectl command reads them: `--name value`, `--name=value`, `-n value`,
- * `-nvalue`, `-it`, anywhere among the arguments until `--`. Which flags there are is data; this file knows only how they
- * are written and what is said when they are wrong.
+ * The flag parser, compatible with pflag: `--name value`, `--name=value`, `-n value`, `-nvalue` and `-it`, anywhere
+ * before `--`, with pflag's error messages.
  *
- * Upstream: github.com/spf13/pflag. Left out: flag names normalised from underscores.
+ * Upstream: github.com/spf13/pflag
+ * Left out: normalization of underscores in flag names.
  */
 import { parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
@@ -15,9 +15,9 @@ export type FlagKind =
   | 'int32'
   | 'int64'
   | 'duration'
-  /** May be given several times, commas separate. */
+  /** Repeatable; each value is split at commas. */
   | 'stringSlice'
-  /** May be given several times, commas are letters. */
+  /** Repeatable; commas are literal. */
   | 'stringArray'
   /** `key=value` pairs. */
   | 'pairs'
@@ -25,26 +25,25 @@ export type FlagKind =
 export interface Flag {
   readonly kind: FlagKind
   readonly short?: string
-  /** As help prints it: `''`, `false`, `[]`, `0s`. The kind's own zero when absent. */
+  /** The default as help prints it: `''`, `false`, `[]`, `0s`. If absent, the kind's zero value. */
   readonly default?: string
-  /** The value when the flag stands alone. Switches have `true`. */
+  /** The value when the flag has no argument (pflag's NoOptDefVal). Boolean flags use `true`. */
   readonly alone?: string
   readonly help: string
   readonly hidden?: true
   readonly deprecated?: string
-  /** Must be given. */
   readonly required?: true
-  /** Unknown unless this variable of the environment is `true`. */
+  /** The flag exists only if this environment variable is `true`. */
   readonly switchedBy?: string
-  /** Accepted by the real kubectl and not by us: what to say. */
+  /** The error message for a flag that the real kubectl supports and kubefold does not. */
   readonly notModelled?: string
-  /** What is said of a pair without `=`, when it is not the usual. */
+  /** Overrides the error message for a pair without `=`. */
   readonly malformed?: string
 }
 
 export type Flags = Readonly<Record<string, Flag>>
 
-/** What is tried out is only there for those who switched it on. */
+/** Drops feature-gated flags whose environment variable is not set. */
 export const switchedOn = (flags: Flags, env: Readonly<Record<string, string>>): Flags =>
   Object.fromEntries(
     Object.entries(flags).filter(([, { switchedBy }]) => switchedBy === undefined || env[switchedBy] === 'true'),
@@ -59,7 +58,7 @@ export interface FlagValues {
   readonly list: (name: string) => readonly string[]
   /** Whether it was given on the command line. */
   readonly given: (name: string) => boolean
-  /** All that were given, in their order. */
+  /** The names of the flags that were set, in command-line order. */
   readonly names: readonly string[]
 }
 
@@ -94,7 +93,7 @@ function parseInteger(kind: FlagKind, text: string): Parsed {
 const TRUE = /^(1|t|T|TRUE|true|True)$/
 const FALSE = /^(0|f|F|FALSE|false|False)$/
 
-/** One line of comma-separated values, in which quotes protect commas. */
+/** Splits one CSV line. Commas inside quotes are literal. */
 function splitCommas(text: string): readonly string[] {
   if (text === '') return []
   const parts = text.match(/"(?:[^"]|"")*"|[^,]+|(?<=,|^)(?=,|$)/g) ?? []
@@ -141,7 +140,7 @@ export function defaultOf(flag: Flag): FlagValue {
 
 export interface ParsedLine {
   readonly args: readonly string[]
-  /** How many of the arguments stand before `--`; -1 without it. */
+  /** The number of arguments before `--`, or -1 if there is no `--`. */
   readonly dashAt: number
   readonly values: FlagValues
   readonly given: readonly string[]
@@ -152,12 +151,12 @@ export interface FlagProblem {
   readonly problem: string
 }
 
-/** What the flag means when no value follows it; one without such a meaning takes the next word. */
+/** The flag's value when it has no argument. If undefined, the flag consumes the next argument. */
 export const aloneValue = (flag: Flag): string | undefined => flag.alone ?? (flag.kind === 'bool' ? 'true' : undefined)
 
 export const HELP: Flag = { kind: 'bool', short: 'h', help: 'help for this command' }
 
-/** Where reading stands: local to one parse. */
+/** The mutable state of one parse. */
 interface Reading {
   readonly flags: Flags
   readonly words: readonly string[]
@@ -227,7 +226,7 @@ const valuesOf = (flags: Flags, values: ReadonlyMap<string, FlagValue>, given: r
   }
 }
 
-/** Reads a line after the command's name. */
+/** Parses the arguments after the command's name. */
 export function parseFlags(flags: Flags, words: readonly string[]): ParsedLine | FlagProblem {
   const reading: Reading = { flags, words, values: new Map(), given: [], at: 0 }
   const args: string[] = []
@@ -250,7 +249,7 @@ export function parseFlags(flags: Flags, words: readonly string[]): ParsedLine |
   return { args, dashAt, values, given: reading.given, help: reading.values.get('help') === true }
 }
 
-/** The value of a flag as help prints it behind its name. */
+/** The default value as help prints it. */
 export function printedDefault(flag: Flag): string {
   if (flag.kind === 'string') return `'${flag.default ?? ''}'`
   if (flag.default !== undefined) return flag.default

@@ -1,4 +1,8 @@
-/** Flags that every command takes. Upstream: genericclioptions.ConfigFlags and kubectl's own. */
+/**
+ * The global flags that every kubectl command accepts.
+ *
+ * Upstream: genericclioptions.ConfigFlags and kubectl's own
+ */
 import type { Flags } from './flags.ts'
 
 export const GLOBAL_FLAGS: Flags = {

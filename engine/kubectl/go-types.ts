@@ -1,4 +1,4 @@
-/** Names of Go types, where upstream's messages print them. */
+/** Go type names and pointer addresses that appear in upstream's messages. */
 import type { TreeMap } from '../std/tree.ts'
 import type { Client } from './client.ts'
 
@@ -6,6 +6,6 @@ import type { Client } from './client.ts'
 export const goTypeOf = (object: TreeMap): string =>
   `*${String(object.apiVersion).split('/').at(-1)}.${String(object.kind)}`
 
-/** An address in memory, as Go prints one where nobody has thought of another text. */
+/** A simulated memory address, for messages in which Go prints a pointer. */
 export const addressOf = ({ draw }: Pick<Client, 'draw'>, ...purpose: readonly string[]): string =>
   `0x${(0x200000000000 + Math.floor(draw('address', ...purpose) * 2 ** 38) * 64).toString(16)}`

@@ -1,8 +1,8 @@
 /**
- * Help, made from what a command says of itself.
+ * Generates help output from the command definitions. The descriptions are kubefold's own; usage lines, commands and
+ * flags match upstream.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/util/templates. The words are ours; usage lines, commands and flags are
- * upstream's.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/util/templates
  */
 import type { Command, CommandGroup } from './command.ts'
 import { type Flags, printedDefault } from './flags.ts'
@@ -75,7 +75,7 @@ export function helpText(path: string, command: Command): string {
   )
 }
 
-/** Help of kubectl itself: its commands in groups. */
+/** The top-level help, with the commands in groups. */
 export function rootHelpText(commands: readonly Command[]): string {
   const width = Math.max(...commands.map((command) => command.name.length)) + 3
   const groups = GROUPS.map((group) => {

@@ -1,6 +1,6 @@
 /**
- * kubectl and helm as commands of the shell, at a terminal or in a container: who lends them a way to the API server decides which. What they run
- * on with is kept in the shell.
+ * Adapts kubectl and helm to commands of the simulated shell, in a terminal or in a container. The caller supplies the
+ * transport to the API server, and the shell stores a running command's state.
  */
 import {
   absolutePath,
@@ -19,26 +19,26 @@ import type { Outcome, Running } from './outcome.ts'
 
 export type Send = (request: HttpRequest) => HttpResponse
 
-/** Thrown by a request that nobody answers yet. Nothing has happened by it, so the command begins again a little later. */
+/** Thrown when a response has not arrived yet. The request had no effect, so the command is retried later. */
 const UNANSWERED = { isUnanswered: true } as const
 
 const LOOKS_AGAIN = 500
 
-/** Until a new kubectl or helm has read its configuration and sends its first request. */
+/** The startup time of kubectl or helm before its first request. */
 export const STARTS_FOR: Millis = 60
 
-/** When somebody's last program sent its first request: the next one of a script comes to that later. */
+/** The time of the first request of the user's previous program. It spaces out consecutive commands in a script. */
 export interface LastStart {
   lastStart?: Millis | undefined
 }
 
-/** When a program that is started now sends its first request. */
+/** The time at which a program started now sends its first request. */
 function firstRequest(now: Millis, person: LastStart): Millis {
   person.lastStart = Math.max(now, (person.lastStart ?? Number.NEGATIVE_INFINITY) + STARTS_FOR)
   return person.lastStart
 }
 
-/** Gives back an answer that takes its time only when that time is over. */
+/** Wraps a transport so that a delayed response is returned only after its latency has elapsed. */
 const patient =
   (send: Send, waited: number): Send =>
   (request) => {
@@ -49,14 +49,14 @@ const patient =
 
 interface State {
   readonly input: string
-  /** Since when it waits for an answer. */
+  /** The time at which the command started waiting for a response. */
   readonly waitsSince?: number
-  /** No more will come; asking again would be answered at once, for ever. */
+  /** Standard input has reached EOF. Reading again would return immediately and loop forever. */
   readonly isOver?: boolean
   readonly running?: Running
 }
 
-/** Whether the command line says that standard input is to be read. What stands behind `--` is for others. */
+/** Whether the arguments make the command read standard input. Arguments after `--` are ignored. */
 const readsInput = (argv: readonly string[], isTerminal: boolean): boolean =>
   argv
     .slice(0, argv.includes('--') ? argv.indexOf('--') : undefined)
@@ -75,7 +75,7 @@ function makeDirectories(files: CommandHost['files'], path: string): void {
   files.makeDirectory(path)
 }
 
-/** Files on the PATH that may be run, each directory once. */
+/** The executables on the PATH. Duplicate directories are skipped. */
 function programsOn({ files, directory, environment }: CommandHost): readonly string[] {
   const places = [...new Set((environment.PATH ?? '').split(':'))].map((place) => absolutePath(directory, place))
   return places.flatMap((place) => {
@@ -136,7 +136,7 @@ function settled(
   ]
 }
 
-/** A program that speaks to the API server. */
+/** An API client program: kubectl or helm. */
 export interface Program {
   readonly start: (argv: readonly string[], client: Client) => Outcome
   readonly follow: (running: Running, client: Client, ended?: EndedProgram) => Outcome
@@ -152,12 +152,12 @@ function goOn(
   const typed = input.type === 'input' ? input.text + (input.end ? END_OF_INPUT : '') : ''
   const client = clientFor(host, send, typed)
   const ended = input.type === 'ended' ? { code: input.code, output: input.output } : undefined
-  // Behind a terminal ctrl-d is a key like others.
+  // On a raw TTY, Ctrl-D is an ordinary key and not EOF.
   const isOver = state.isOver || (input.type === 'input' && input.end && state.running?.readsInput !== 'keys')
   return settled(program.follow(state.running!, client, ended), { input: typed, isOver }, host)
 }
 
-/** Without a `person` who starts them one after the other, all of them start at once. */
+/** Without a `user`, there is no startup delay between programs. */
 export const speaking = (program: Program, about: string, send: Send, person?: LastStart): Command<State> => ({
   about,
   run: (known, input, host) => {

@@ -1,9 +1,10 @@
 /**
- * The kubeconfig: which clusters there are, who one may be there, and the contexts that pair the two. Several files are
- * read as one, the first to name something wins, and every connection begins with the answer to "where, and as whom?".
+ * Loads and merges kubeconfig files, and resolves the server, namespace and credentials of a connection. When files
+ * define the same name, the first one wins.
  *
- * Upstream: staging/src/k8s.io/client-go/tools/clientcmd. Left out: credentials that a program or a provider would
- * fetch (`exec`, `auth-provider`) are passed on by the user's name only.
+ * Upstream: staging/src/k8s.io/client-go/tools/clientcmd
+ * Left out: running `exec` and `auth-provider` credential plugins. Such a user is identified only by its kubeconfig
+ * name.
  */
 import { base64OfText, encodeBase64, textOfBase64 } from '../std/base64.ts'
 import { goQuote } from '../std/go-text.ts'
@@ -22,7 +23,7 @@ export interface Kubeconfig {
   readonly users: Entries
   readonly contexts: Entries
   readonly currentContext: string
-  /** Which file each entry came from: `users/mia`. */
+  /** The file that each entry was loaded from, keyed like `users/mia`. */
   readonly origins: Readonly<Record<string, string>>
 }
 
@@ -37,7 +38,7 @@ const FIELDS = {
   exec: 'command args env apiVersion installHint provideClusterInfo interactiveMode',
 } as const
 
-/** What an entry may hold. */
+/** The field names of an entry type. */
 export const fieldsOf = (part: 'cluster' | 'user' | 'context'): readonly string[] => FIELDS[part].split(' ')
 
 /** Fields that are written even when they are empty. */
@@ -85,7 +86,7 @@ const listOf = (entries: Entries, part: 'cluster' | 'user' | 'context'): Tree =>
   return names.length === 0 ? null : names.map((name) => ({ name, [part]: inOrder(part, entries[name]!) }))
 }
 
-/** The form that is written and printed, in the order of the Go struct. */
+/** Serializes a kubeconfig, in the field order of the Go struct. */
 export const configTree = (config: Kubeconfig): TreeMap => ({
   kind: 'Config',
   apiVersion: 'v1',
@@ -103,14 +104,14 @@ const merged = (first: Kubeconfig, second: Kubeconfig): Kubeconfig => ({
   origins: { ...second.origins, ...first.origins },
 })
 
-/** The files that are read, in order; the first is the one that new entries go to when none exists. */
+/** The files to load, in order of precedence: --kubeconfig, KUBECONFIG, or ~/.kube/config. */
 export function configFiles(client: Client, flags: FlagValues): readonly string[] {
   if (flags.text('kubeconfig')) return [flags.text('kubeconfig')]
   const named = (client.env.KUBECONFIG ?? '').split(':').filter((file) => file !== '')
   return named.length > 0 ? named : [`${client.env.HOME ?? ''}/.kube/config`]
 }
 
-/** Every command reads the same few files, and one that waits reads them with each look. */
+/** Memoized, because every command reads the same files, and a long-running command rereads them on each resume. */
 const parsedOf = rememberedByText((text) => parseYaml(text))
 
 export function readConfigFile(client: Client, file: string): Kubeconfig | Refusal | undefined {
@@ -133,7 +134,7 @@ export function readConfigFile(client: Client, file: string): Kubeconfig | Refus
   return configFromTree(parsed.value, file)
 }
 
-/** All files as one, without what flags override. */
+/** Loads the merged kubeconfig, without flag overrides. */
 export function loadConfig(client: Client, flags: FlagValues): Kubeconfig | Refusal {
   let config = EMPTY_CONFIG
   for (const file of configFiles(client, flags)) {
@@ -165,7 +166,10 @@ const textOf = (map: TreeMap, field: string): string => {
   return typeof value === 'string' ? value : ''
 }
 
-/** Flags may name what no file has. Whoever looks for the namespace first meets that in other words. */
+/**
+ * Reports a --context, --cluster or --user that is not in the kubeconfig. Upstream's message differs if the command
+ * resolves its namespace first.
+ */
 function missingEntry(config: Kubeconfig, flags: FlagValues, seeksNamespace: boolean): Refusal | undefined {
   const [context, cluster, user] = ['context', 'cluster', 'user'].map((flag) => flags.text(flag))
   if (context && !config.contexts[context])
@@ -180,11 +184,11 @@ function missingEntry(config: Kubeconfig, flags: FlagValues, seeksNamespace: boo
   return undefined
 }
 
-/** Commands that connect before they ask in which namespace they are. */
+/** The commands that build a client before they resolve their namespace. */
 const CONNECTS_FIRST =
   /^(apply|create(?! token)( \S+)*|replace|diff|run|expose|autoscale|cordon|uncordon|drain|wait|explain|top nodes?|auth (can-i|whoami)|certificate \S+|api-resources|api-versions|cluster-info( dump)?|version|proxy|set env)$/
 
-/** What they say at once, before they look at anything else. */
+/** The kubeconfig error that those commands report before any other validation. */
 export function earlyProblem(client: Client, command: string, flags: FlagValues): Refusal | undefined {
   if (!CONNECTS_FIRST.test(command) || !['context', 'cluster', 'user'].some((flag) => flags.text(flag)))
     return undefined
@@ -204,14 +208,14 @@ function choose(config: Kubeconfig, flags: FlagValues): Chosen | Refusal {
   return { context: context ?? {}, cluster: cluster ?? {}, user: user ?? {}, userName, clusterName }
 }
 
-/** Where the file lies that an entry names, or a flag in its place; empty when there is none. */
+/** The path of a file from a flag, or from an entry relative to its kubeconfig. Empty if neither is set. */
 function fileNamed(config: Kubeconfig, entry: TreeMap, field: string, origin: string, flags: FlagValues): string {
   if (flags.text(field)) return flags.text(field)
   const path = textOf(entry, field)
   return path && joinPath(baseDirectory(config.origins[origin] ?? ''), path)
 }
 
-/** What a connection needs must be there: files that can be read, and one way to say who one is. */
+/** Validates that referenced files are readable and that at most one authentication method is set. */
 function problemsOf(client: Client, config: Kubeconfig, chosen: Chosen, flags: FlagValues): string[] {
   const problems: string[] = []
   const check = (label: string, entry: TreeMap, field: string, origin: string, shownName: string): void => {
@@ -241,7 +245,7 @@ function problemsOf(client: Client, config: Kubeconfig, chosen: Chosen, flags: F
   return problems
 }
 
-/** What the user shows of itself, in PEM. */
+/** The user's client certificate, PEM-encoded. */
 function certificateOf(client: Client, config: Kubeconfig, { user, userName }: Chosen, flags: FlagValues): string {
   const data = textOf(user, 'client-certificate-data')
   if (data) return textOfBase64(data)
@@ -291,7 +295,7 @@ const identifies = (user: TreeMap, credentials: Credentials): boolean =>
 
 const BELONGINGS = '/var/run/secrets/kubernetes.io/serviceaccount'
 
-/** Whoever runs in a Pod and was told nothing else speaks as the Pod's ServiceAccount, and of its namespace. */
+/** The in-cluster configuration: a process in a Pod uses the Pod's ServiceAccount token and namespace. */
 function inCluster(client: Client, flags: FlagValues): Connection | undefined {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port, POD_NAMESPACE: own } = client.env
   const token = client.files.read(`${BELONGINGS}/token`)
@@ -305,7 +309,7 @@ function inCluster(client: Client, flags: FlagValues): Connection | undefined {
   }
 }
 
-/** An address with its scheme; without one there may be only a host and a port. */
+/** Parses the server URL. Without a scheme, only `host:port` is allowed. */
 function addressOf(named: string): string | Refusal {
   if (/^[a-z][a-z0-9+.-]*:\/\/[^/ ]+(\/|$)/i.test(named)) return named
   const [host = '', ...path] = named.split('/')
@@ -315,7 +319,7 @@ function addressOf(named: string): string | Refusal {
     : `http://${named}`
 }
 
-/** Where to, and as whom. */
+/** Resolves the server, namespace, credentials and impersonation headers. */
 export function connectionOf(client: Client, flags: FlagValues): Connection | Refusal {
   const config = loadConfig(client, flags)
   if (isRefusal(config)) return config
@@ -345,6 +349,6 @@ export function connectionOf(client: Client, flags: FlagValues): Connection | Re
   return { server, namespace, credentials, impersonation }
 }
 
-/** The contents of a file as `…-data` fields carry them. */
+/** Encodes a file's content for a `…-data` field. */
 export const fileAsBase64 = (content: string | readonly number[]): string =>
   typeof content === 'string' ? base64OfText(content) : encodeBase64(content)

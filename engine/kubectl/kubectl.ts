@@ -1,6 +1,6 @@
 /**
- * kubectl: the command line that everyone meets Kubernetes through. A pure function of what was typed and of the client it
- * is lent: it finds the command, reads the flags, runs it and says what came of it.
+ * The kubectl entry point. Given the arguments and a `Client`, it finds the command, parses the flags, runs the command
+ * and returns its output and exit code.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/cmd.go, github.com/spf13/cobra
  */
@@ -92,7 +92,7 @@ function deprecations(flags: Flags, line: ParsedLine): string {
   return old.map((name) => `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`).join('')
 }
 
-/** Everything before a command itself is asked: flags, help, what must be given. */
+/** A command that is ready to run: its flags are parsed and validated, and help was not requested. */
 interface Prepared {
   readonly found: FoundCommand
   readonly invocation: Invocation
@@ -130,7 +130,7 @@ function prepare(argv: readonly string[], client: Client, isConnected = false): 
   return { found, invocation: { path, args: line.args, dashAt: line.dashAt, flags: line.values, session } }
 }
 
-/** What a connection may read: a command's own --user is not the kubeconfig's. */
+/** Hides a command's own flags from the connection, so that its --user is not taken for the kubeconfig user. */
 export function connectionFlags(command: Command, values: FlagValues): FlagValues {
   const own = (name: string): boolean => name in command.flags && name in GLOBAL_FLAGS
   const text = (name: string): string => (own(name) ? (GLOBAL_FLAGS[name]!.default ?? '') : values.text(name))
@@ -147,7 +147,7 @@ const profileProblem = (line: ParsedLine): Refusal | undefined =>
 
 const isOutcome = (value: Prepared | Outcome): value is Outcome => 'out' in value
 
-/** A command that only holds others, called alone or with a word that is none of them. */
+/** Handles a parent command that is run alone or with an unknown subcommand. */
 function runGroup({ found, invocation }: Prepared): Outcome {
   const { command, path } = found
   const { args } = invocation
@@ -159,7 +159,7 @@ function runGroup({ found, invocation }: Prepared): Outcome {
   return command.helpOn === 'out' ? plain(text, '', 1) : plain('', text, 1)
 }
 
-/** The program that stands for words which name no command; `own` of them do. */
+/** Finds the plugin with the longest name that matches the arguments. The first `own` words name a built-in command. */
 function pluginFor(argv: readonly string[], client: Client, own: number): readonly string[] | undefined {
   const end = argv.findIndex((word) => word.startsWith('-'))
   const words = (end < 0 ? argv : argv.slice(0, end)).map((word) => word.replaceAll('-', '_'))
@@ -172,7 +172,7 @@ function pluginFor(argv: readonly string[], client: Client, own: number): readon
   return undefined
 }
 
-/** `create` is the only command that plugins may add to. */
+/** Plugins can add subcommands only to `create`. */
 const takesPlugin = ({ command, words }: FoundCommand): boolean =>
   command === ROOT || (command.name === 'create' && words.length > 0 && !words[0]!.startsWith('-'))
 
@@ -202,7 +202,7 @@ export function kubectl(argv: readonly string[], client: Client): Outcome {
   return warnings ? { ...outcome, err: warnings + outcome.err } : outcome
 }
 
-/** Help of the command that the words lead to, on stdout, or that there is none. */
+/** Implements `kubectl help TOPIC`. */
 function helpAbout(topic: readonly string[]): readonly [out: string, err: string] {
   const { command, path } = findCommand(topic, ROOT)
   if (command !== ROOT) return [helpText(path, command), '']
@@ -224,7 +224,7 @@ function runLine(argv: readonly string[], client: Client): Outcome {
   return inOrder(session, outcomeOf(session, found.command.run(invocation), argv, found.command))
 }
 
-/** Lets a running command look again. */
+/** Resumes a running command. */
 export function kubectlFollow(running: Running, client: Client, ended?: EndedProgram): Outcome {
   if (isCompletion(running.argv)) return pluginCompleted(running, ended)
   const prepared = prepare(running.argv, client, true)

@@ -1,6 +1,6 @@
 /**
- * Patches applied on this side, for `patch --local` and `--dry-run=client`. Unlike the server, the libraries say here
- * what exactly did not apply.
+ * Applies patches on the client, for `patch --local` and `--dry-run=client`. Unlike the API server, it reports the
+ * patch libraries' detailed errors.
  *
  * Upstream: gopkg.in/evanphx/json-patch.v4, staging/src/k8s.io/apimachinery/pkg/util/strategicpatch
  */
@@ -24,14 +24,14 @@ const pathParts = (path: string): readonly string[] =>
     .slice(1)
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'))
 
-/** What stands in a path's last holder, or nothing. */
+/** The container that holds the last segment of a path, or undefined. */
 function holderAt(document: Tree, parts: readonly string[]): Tree | undefined {
   let here: Tree | undefined = document
   for (const part of parts.slice(0, -1)) here = isList(here) ? here[Number(part)] : isMap(here) ? here[part] : undefined
   return here
 }
 
-/** The document with something else in a path's place; undefined in `change` removes. */
+/** Rebuilds the document with `change` applied to the container of the path's last segment. */
 function changed(
   document: Tree,
   [part, ...rest]: readonly string[],
@@ -163,7 +163,7 @@ function applyJsonPatch(document: TreeMap, patch: Tree): Tree | Refusal {
   return result
 }
 
-/** As Go writes it, with a slash even where there is no group. */
+/** Formats a group and version as Go does here, with a slash even for the core group. */
 const groupVersionText = ({ apiVersion }: TreeMap): string => {
   const text = String(apiVersion ?? '')
   return text.includes('/') ? text : `/${text}`
@@ -171,7 +171,6 @@ const groupVersionText = ({ apiVersion }: TreeMap): string => {
 
 export type PatchKind = 'strategic' | 'merge' | 'json'
 
-/** The object after a patch. */
 export function applyPatch(object: TreeMap, patch: Tree, kind: PatchKind): Tree | Refusal {
   if (kind === 'json') return applyJsonPatch(object, patch)
   if (kind === 'merge' && isList(patch))

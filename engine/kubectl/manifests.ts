@@ -1,8 +1,8 @@
 /**
- * What `-f` names: files, directories, patterns, standard input. Each becomes objects with the place they came from, which every
- * message about them carries.
+ * Reads the manifests that `-f` names: files, directories, globs, URLs and standard input. Each object keeps its source
+ * for error messages.
  *
- * Upstream: staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go.
+ * Upstream: staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go
  */
 
 import { decode } from '../api/decode.ts'
@@ -22,7 +22,7 @@ export interface Manifest {
   readonly source: string
 }
 
-/** Objects that could be read, and what was wrong with the rest. */
+/** The objects that were read, and the errors for the rest. */
 export interface Manifests {
   readonly manifests: readonly Manifest[]
   readonly refusals: readonly Refusal[]
@@ -54,7 +54,7 @@ function filesIn(client: Client, directory: string, recursive: boolean): readonl
   })
 }
 
-/** The files that one `-f` stands for. */
+/** Expands one `-f` argument into files. */
 function filesFor(client: Client, name: string, recursive: boolean): readonly string[] | Refusal {
   if (isWebAddress(name)) return [name]
   if (readFile(client, name) !== undefined) return [name]
@@ -71,20 +71,20 @@ function filesFor(client: Client, name: string, recursive: boolean): readonly st
 
 const LIST_KIND = /List$/
 
-/** A `List` stands for what is in it. */
+/** Expands a `List` into its items. */
 function unpacked(object: TreeMap, source: string): readonly Manifest[] {
   const { kind, items } = object
   if (typeof kind !== 'string' || !LIST_KIND.test(kind) || !isList(items)) return [{ object, source }]
   return items.flatMap((item) => (isMap(item) ? unpacked(item, source) : []))
 }
 
-/** As Go calls the kinds of values in JSON. */
+/** Go's name for the type of a JSON value. */
 export function jsonKind(value: unknown): string {
   if (isList(value)) return 'array'
   return typeof value === 'boolean' ? 'bool' : typeof value
 }
 
-/** How strictly a document has to be an object: `apply` looks at it before it is decoded. */
+/** Validates a document before it is decoded, as `apply` does. */
 export type Mapper = (object: unknown, source: string) => Refusal | undefined
 
 export function decodeProblem(object: unknown, source: string): Refusal | undefined {
@@ -104,7 +104,7 @@ export function decodeProblem(object: unknown, source: string): Refusal | undefi
 const TYPE_META =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
-/** What commands say that read objects into Go's types: they must know first into which. */
+/** The errors of commands that decode into typed objects, which must first read apiVersion and kind. */
 export const typeMetaProblem: Mapper = (object, source) => {
   const wrong = (value: unknown, into: string): Refusal =>
     refuse(
@@ -115,7 +115,7 @@ export const typeMetaProblem: Mapper = (object, source) => {
   return field === undefined ? undefined : wrong(object[field], `struct field .${field} of type string`)
 }
 
-/** Whatever the kind, kubectl itself reads the metadata. */
+/** kubectl decodes the metadata of every object, whatever its kind. */
 function metadataProblem({ metadata }: TreeMap): string | undefined {
   if (metadata === undefined) return undefined
   const { error } = decode({ metadata }, 'core.v1.ConfigMap', 'Ignore')
@@ -124,7 +124,7 @@ function metadataProblem({ metadata }: TreeMap): string | undefined {
 
 const JSON_PIECES = /"(?:[^"\\]|\\.)*"|[{}]/g
 
-/** Objects in JSON may follow one another with nothing between them, as `jq` prints them. */
+/** Splits concatenated JSON objects, such as the output of `jq`. */
 function objectsIn(part: YamlPart): readonly YamlPart[] {
   if (!/^\s*\{/.test(part.text)) return [part]
   const objects: YamlPart[] = []
@@ -138,7 +138,7 @@ function objectsIn(part: YamlPart): readonly YamlPart[] {
   return part.text.slice(from).trim() === '' ? objects : [part]
 }
 
-/** Reads the documents of one stream. */
+/** Reads the documents of a YAML or JSON stream. */
 export function readStream(text: string, source: string, check: Mapper): Manifests {
   const manifests: Manifest[] = []
   const refusals: Refusal[] = []
@@ -175,7 +175,7 @@ function contentOf(client: Client, file: string): FileContent | Refusal {
   return isWebAddress(file) ? readWebPage(client, file) : readFile(client, file)!
 }
 
-/** All that the `-f` flags name, in order. A name that does not exist refuses everything. */
+/** Reads all `-f` arguments in order. A missing path fails the whole command. */
 export function readManifests(client: Client, names: readonly string[], options: ManifestOptions): Manifests | Refusal {
   const check = options.check ?? (() => undefined)
   const all: Manifests[] = []

@@ -1,9 +1,10 @@
 /**
- * The server's description of its types: an index of documents, one for each group and version. Their addresses hold a hash, so a document
- * that was fetched once is kept for ever.
+ * The OpenAPI client. The v3 index lists one document per group version. Their URLs contain a content hash, so a
+ * fetched document is cached indefinitely.
  *
- * Upstream: staging/src/k8s.io/client-go/openapi. Left out: the files of the cache hold no documents, only that one was fetched; a process
- * that does not remember it asks again.
+ * Upstream: staging/src/k8s.io/client-go/openapi
+ * Left out: documents in the disk cache. A cache file is only a marker; a process that does not have the document in
+ * memory fetches it again.
  */
 import { isList, type Tree, treeAt } from '../std/tree.ts'
 import { baseDirectory } from './paths.ts'
@@ -23,7 +24,7 @@ export function openapiIndex(session: Session): unknown | Refusal {
   return response.code < 400 ? response.body : {}
 }
 
-/** The older document, which tells of everything at once. */
+/** Fetches the OpenAPI v2 document, which covers all groups. */
 export function openapiWhole(session: Session): unknown | Refusal {
   const accept = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf'
   const response = send(session, { method: 'GET', path: '/openapi/v2', query: TIMEOUT, accept })
@@ -31,7 +32,7 @@ export function openapiWhole(session: Session): unknown | Refusal {
   return response.code < 400 ? response.body : refusedByServer(statusOf(response))
 }
 
-/** The address of the document about a group and version; undefined when the server has none. */
+/** The URL of a group version's document, or undefined if the server has none. */
 export function documentAddress(index: unknown, group: string, version: string): string | undefined {
   const address = treeAt(index, 'paths', group ? `apis/${group}/${version}` : `api/${version}`, 'serverRelativeURL')
   return typeof address === 'string' ? address : undefined
@@ -73,7 +74,7 @@ export function openapiDocument(session: Session, address: string): unknown | Re
   return response.body
 }
 
-/** Whether a group's document says anything about a kind. */
+/** Whether a document has a schema for the kind. */
 export function describesKind(document: unknown, kind: string): boolean {
   const schemas = Object.values((treeAt(document, 'components', 'schemas') ?? {}) as Readonly<Record<string, Tree>>)
   return schemas.some((schema) => {

@@ -1,28 +1,30 @@
-/** What came of one run of kubectl: text and an exit code, or a command that runs on. */
+/**
+ * The result of one kubectl step: its output, and either an exit code or the state of a command that is still running.
+ */
 import type { Millis } from '../std/time.ts'
 import type { Progress } from './command.ts'
 
-/** A command that runs on: everything needed to go on, as plain data. */
+/** The serializable state needed to resume a running command. */
 export interface Running {
   readonly argv: readonly string[]
   readonly progress: Progress
   readonly lookAgainAfter: Millis
-  /** Another program must end first: an editor, `diff`. */
+  /** A program that must finish first, such as an editor or `diff`. */
   readonly runs?: readonly string[]
-  /** That program stands in for this command, to the end. */
+  /** That program replaces this command, like exec(2). */
   readonly becomes?: true
-  /** It takes what is typed; `keys`: Ctrl-C too. */
+  /** The command reads terminal input. With `keys` it also receives Ctrl-C. */
   readonly readsInput?: boolean | 'keys'
-  /** What it has warned of, and does not say again. */
+  /** The server warnings already printed, for deduplication. */
   readonly warned?: readonly string[]
 }
 
 export interface Outcome {
   readonly out: string
   readonly err: string
-  /** What went wrong was said before the rest. */
+  /** Standard error was written before standard output. */
   readonly errorsFirst?: true
-  /** Absent while the command runs on. */
+  /** Absent while the command is running. */
   readonly code?: number
   readonly running?: Running
 }

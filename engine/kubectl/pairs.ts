@@ -1,5 +1,5 @@
 /**
- * `pods web tier=front old-`: resources first, then what to set and what to remove.
+ * Parses arguments such as `pods web tier=front old-`: resources first, then keys to set and to remove.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
  */
@@ -11,7 +11,7 @@ export interface SplitArguments {
   readonly pairs: readonly string[]
 }
 
-/** Cuts the arguments where the pairs begin; after that no resource may follow. */
+/** Splits the arguments at the first pair. No resource can follow it. */
 export function splitPairs(args: readonly string[], what: string): SplitArguments | Refusal {
   const resources: string[] = []
   const pairs: string[] = []
@@ -45,7 +45,7 @@ export function parsePairs(pairs: readonly string[], what: string, supportsRemov
 
 const LABEL_VALUE = /^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$/
 
-/** Why a text may not be the value of a label. */
+/** Returns the error message for an invalid label value, or undefined. */
 export function labelValueProblem(value: string): string | undefined {
   if (value.length > 63) return 'must be no more than 63 bytes'
   return LABEL_VALUE.test(value)
@@ -53,7 +53,7 @@ export function labelValueProblem(value: string): string | undefined {
     : "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"
 }
 
-/** Labels are stricter than annotations: one `=`, and a value that may be a label's. */
+/** Labels are stricter than annotations: a pair has exactly one `=` and a valid label value. */
 export function parseLabels(pairs: readonly string[]): Changes | Refusal {
   for (const pair of pairs) {
     if (!pair.includes('=')) continue

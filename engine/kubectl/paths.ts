@@ -1,9 +1,9 @@
-/** Paths of files, as the commands take them and as messages show them. */
+/** File path functions for kubectl, and file access relative to the working directory. */
 import { utf8Bytes } from '../std/base64.ts'
 import { isText } from '../std/bytes.ts'
 import type { Client, FileContent } from './client.ts'
 
-/** A path without `.`, `..` and doubled slashes. */
+/** Removes `.`, `..` and repeated slashes, like Go's path.Clean. */
 export function cleanPath(path: string): string {
   const rooted = path.startsWith('/')
   const parts: string[] = []
@@ -18,7 +18,7 @@ export function cleanPath(path: string): string {
 export const absolutePath = (client: Client, path: string): string =>
   cleanPath(path.startsWith('/') ? path : `${client.workingDirectory}/${path}`)
 
-/** The directory a file is in, as the file's path was written. */
+/** The directory part of a path, without making it absolute. */
 export const baseDirectory = (path: string): string =>
   path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : ''
 
@@ -27,10 +27,9 @@ export const baseName = (path: string): string => cleanPath(path).split('/').at(
 export const joinPath = (directory: string, path: string): string =>
   path.startsWith('/') || directory === '' ? path : cleanPath(`${directory}/${path}`)
 
-/** What is piped into kubectl has a name among files. */
 const STDIN = '/dev/stdin'
 
-/** Of a file that is no text, its bytes. */
+/** Returns bytes if the file is not valid UTF-8. */
 export function readFile(client: Client, path: string): FileContent | undefined {
   const content =
     path === STDIN && client.stdin !== undefined ? client.stdin : client.files.read(absolutePath(client, path))

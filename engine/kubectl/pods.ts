@@ -1,5 +1,6 @@
 /**
- * From `deploy/web` to a Pod and its container: what `logs`, `exec`, `attach`, `port-forward` and `cp` begin with.
+ * Resolves an argument such as `deploy/web` to a Pod and a container, for `logs`, `exec`, `attach`, `port-forward` and
+ * `cp`.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers, pkg/cmd/util/podcmd
  */
@@ -39,7 +40,10 @@ export const allContainersText = (pod: TreeMap): string =>
     ...initContainerNames(pod).map((name) => `${name} (init)`),
   ].join(', ')
 
-/** The container that is meant: named, annotated, or the first, which is said when there are others. */
+/**
+ * Chooses the requested container, the one in the default-container annotation, or the first. Prints a notice if it
+ * defaults to the first of several.
+ */
 export function chooseContainer(session: Session, pod: TreeMap, asked: string, quiet = false): string | Refusal {
   const names = containerNames(pod)
   const every = [...names, ...initContainerNames(pod), ...ephemeralContainerNames(pod)]
@@ -58,7 +62,7 @@ export function chooseContainer(session: Session, pod: TreeMap, asked: string, q
   return names[0] ?? ''
 }
 
-/** The text of the selector by which an object finds its Pods. */
+/** The object's Pod selector as a string. */
 export function podSelectorText(object: TreeMap): string | undefined {
   const selector = treeAt(object, 'spec', 'selector')
   const kind = String(object.kind)
@@ -84,7 +88,7 @@ function restarts(pod: TreeMap): number {
   return Math.max(0, ...(isList(statuses) ? statuses : []).map((status) => Number(treeAt(status, 'restartCount') ?? 0)))
 }
 
-/** Which of two Pods is the less useful to look at: unassigned, not running, not ready, younger. */
+/** Sorts less active Pods first: unscheduled, not running, not ready, more restarts, newer. */
 export function compareActivePods(a: TreeMap, b: TreeMap): number {
   const assigned = (pod: TreeMap): number => (treeAt(pod, 'spec', 'nodeName') ? 1 : 0)
   const phase = (pod: TreeMap): number => PHASE_ORDER[String(treeAt(pod, 'status', 'phase'))] ?? 3
@@ -117,7 +121,10 @@ export function podsOf(session: Session, namespace: string, selector: string): r
   return isRefusal(list) ? list : podsIn(list)
 }
 
-/** The same where there must be one: a command that is `awaitingPods` waits for it. */
+/**
+ * Lists the Pods and requires at least one. Otherwise the error carries a watch position, from which `withPodWait`
+ * waits.
+ */
 export function somePodsOf(session: Session, namespace: string, selector: string): readonly TreeMap[] | Refusal {
   const place = podsAt(namespace, selector)
   const list = ask(session, { method: 'GET', ...place })
@@ -133,7 +140,7 @@ export interface PodChoice {
   readonly count: number
 }
 
-/** The Pod that stands for an object: itself, or the most useful of those it selects. */
+/** The object itself if it is a Pod, otherwise one of the Pods that it selects. */
 export function podFor(
   session: Session,
   object: TreeMap,

@@ -1,8 +1,8 @@
 /**
- * kuberc: what somebody prefers of kubectl itself. Flags may have other defaults, and commands other names.
+ * Loads kuberc preferences and applies their flag defaults and command aliases to the arguments.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/kuberc
- * Left out: which programs may fetch credentials.
+ * Left out: the credential plugin policy and allowlist.
  */
 import { goQuote } from '../std/go-text.ts'
 import { isList, isMap, type Tree, type TreeMap } from '../std/tree.ts'
@@ -37,13 +37,13 @@ const NO_PREFERENCES: Preferences = { defaults: [], aliases: [] }
 
 export const ownFile = ({ env }: Client): string => `${env.HOME ?? ''}/.kube/kuberc`
 
-/** What the versions of the file call its parts. */
+/** The field names in each API version. */
 const VERSIONS: Readonly<Record<string, { readonly defaults: string; readonly options: string }>> = {
   'kubectl.config.k8s.io/v1alpha1': { defaults: 'overrides', options: 'flags' },
   'kubectl.config.k8s.io/v1beta1': { defaults: 'defaults', options: 'options' },
 }
 
-/** What a file says, and the fields in it that nobody knows. */
+/** The parsed preferences and the paths of unknown fields. */
 interface Said {
   readonly said: Preferences
   readonly unknown: readonly string[]
@@ -74,7 +74,7 @@ function saidBy(document: Tree): Said | undefined {
   }
 }
 
-/** The first document that holds preferences. An empty file holds none and is no mistake. */
+/** Returns the first document that is a Preference. An empty file is valid and has no preferences. */
 export function readPreferences(text: string): Said | undefined {
   const documents = splitYaml(text)
     .filter((part) => part.text.trim() !== '')
@@ -87,7 +87,7 @@ interface Problem {
   readonly problem: string
 }
 
-/** The file that --kuberc names on this line; an empty word names none. */
+/** The value of --kuberc, or an empty string if the flag is absent. */
 function namedFile(argv: readonly string[]): string | Problem {
   const end = argv.indexOf('--')
   const words = end < 0 ? argv : argv.slice(0, end)
@@ -104,7 +104,7 @@ interface Loaded {
 
 const NOTHING: Loaded = { said: NO_PREFERENCES, warnings: '' }
 
-/** A file that somebody named must be there and be right; about their usual one they are warned. */
+/** An explicitly named file must exist and be valid. An invalid default file produces only a warning. */
 function load(client: Client, named: string): Loaded | Problem {
   const { env, files } = client
   if (env.KUBERC === 'off')
@@ -137,20 +137,20 @@ function mistakeIn({ aliases, defaults }: Preferences): string | undefined {
   return twice === undefined ? undefined : `duplicate alias name ${twice}`
 }
 
-/** Flags go before a double dash. */
+/** Inserts flags before `--`. */
 function withFlags(argv: readonly string[], flags: readonly string[]): readonly string[] {
   const end = argv.indexOf('--')
   return end < 0 ? [...argv, ...flags] : [...argv.slice(0, end), ...flags, ...argv.slice(end)]
 }
 
-/** Who wants an option: a command, or an alias. */
+/** The default options of a command or alias, with their error messages. */
 interface Wish {
   readonly options: readonly PreferredOption[]
   readonly unknown: (flag: string) => string
   readonly refused: (option: PreferredOption) => string
 }
 
-/** The line with the flags that are preferred and that it does not give itself. */
+/** Adds the default flags that the arguments do not set. */
 function preferring(root: Command, argv: readonly string[], wish: Wish): readonly string[] | Problem {
   const { flags, words } = findCommand(argv, root)
   const line = parseFlags(flags, words)
@@ -167,7 +167,7 @@ function preferring(root: Command, argv: readonly string[], wish: Wish): readonl
   )
 }
 
-/** The line that an alias stands for. Of one that is still being typed only the first word does. */
+/** Expands an alias. During completion, only the command and prependArgs are substituted. */
 function unaliased(
   root: Command,
   argv: readonly string[],
@@ -187,7 +187,7 @@ function unaliased(
   })
 }
 
-/** The line with the defaults of its command, which is known by the last word of its name. */
+/** Applies the flag defaults of the command, which is matched by the last word of its path. */
 function withDefaults(
   root: Command,
   argv: readonly string[],
@@ -211,13 +211,13 @@ function withDefaults(
 
 export interface Preferred {
   readonly argv: readonly string[]
-  /** Said before anything else. */
+  /** Printed before any other output. */
   readonly warnings: string
-  /** Why nothing can be run. */
+  /** A fatal error. */
   readonly problem?: string
 }
 
-/** The line as it is meant, by the preferences of whoever typed it. */
+/** Applies the user's preferences to the arguments. */
 export function preferred(root: Command, argv: readonly string[], client: Client, isUnfinished: boolean): Preferred {
   const failed = (problem: string): Preferred => ({
     argv,

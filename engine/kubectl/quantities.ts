@@ -1,4 +1,4 @@
-/** Quantities as kubectl prints them: the canonical text of what was written. */
+/** Formats a resource quantity in its canonical form. */
 import { parseQuantity, quantityText } from '../std/quantity.ts'
 
 export function canonicalQuantity(text: string): string {

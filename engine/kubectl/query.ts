@@ -1,6 +1,10 @@
-/** The part of an address behind the question mark. Upstream: Go's net/url */
+/**
+ * Encodes URL query strings.
+ *
+ * Upstream: Go's net/url
+ */
 
-/** `?a=b&c=d` as Go writes it: keys in order, blanks as `+`. */
+/** Encodes like Go's url.Values: sorted keys, and `+` for spaces. */
 export function encodeQuery(query: Readonly<Record<string, string>>): string {
   const encode = (text: string): string =>
     encodeURIComponent(text)

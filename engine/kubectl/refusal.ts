@@ -1,6 +1,6 @@
 /**
- * How kubectl says that it could not: a refusal is a value that travels up to the one place where it is printed. The
- * words in front (`error:`, `Error from server (NotFound):`, `The Pod "x" is invalid:`) depend on who refused.
+ * kubectl's errors. A `KubectlError` is returned, not thrown, and printed in one place. Its prefix (`error:`, `Error
+ * from server (NotFound):`, `The Pod "x" is invalid:`) depends on its origin, `by`.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
  */
@@ -14,7 +14,7 @@ export type Refusal = { readonly refused: true; readonly exit?: number } & (
       readonly message: string
       readonly bare?: true
       readonly asked?: string
-      /** Where what was missing may still come. */
+      /** A watch position from which the missing object can be awaited. */
       readonly awaits?: WatchPlace
     }
   | { readonly by: 'server'; readonly status: Status; readonly message: string }
@@ -28,7 +28,7 @@ export const isRefusal = (value: unknown): value is Refusal =>
 
 export const refuse = (message: string, exit = 1): Refusal => ({ refused: true, by: 'kubectl', message, exit })
 
-/** A message that is printed as it is, without `error:` in front. */
+/** An error that is printed without the `error:` prefix. */
 export const refuseBare = (message: string, exit = 1): Refusal => ({
   refused: true,
   by: 'kubectl',
@@ -37,7 +37,7 @@ export const refuseBare = (message: string, exit = 1): Refusal => ({
   bare: true,
 })
 
-/** A question that nobody answers, because standard input is empty. */
+/** The EOF error after a prompt that has no input to read. */
 export const refuseAfterAsking = (asked: string): Refusal => ({
   refused: true,
   by: 'kubectl',
@@ -46,7 +46,7 @@ export const refuseAfterAsking = (asked: string): Refusal => ({
   asked,
 })
 
-/** Ends with an exit code; everything has been said. */
+/** Exits with a code and no message. */
 export const fallSilent = (exit = 1): Refusal => ({ refused: true, by: 'silence', exit })
 
 export const refusedByServer = (status: Status, message = status.message ?? ''): Refusal => ({
@@ -56,25 +56,25 @@ export const refusedByServer = (status: Status, message = status.message ?? ''):
   message,
 })
 
-/** One refusal as it is; none as undefined; several together. */
+/** Returns undefined for no errors, the error itself for one, and an aggregate for several. */
 export function severalRefusals(refusals: readonly Refusal[]): Refusal | undefined {
   return refusals.length < 2 ? refusals[0] : { refused: true, by: 'several', refusals, exit: 1 }
 }
 
-/** What went wrong on the way, each in a line of its own and none with `error:` in front. */
+/** Aggregates even a single error, so that each is printed on its own line without the `error:` prefix. */
 export const aggregate = (refusals: readonly Refusal[]): Refusal | undefined =>
   refusals.length === 0 ? undefined : { refused: true, by: 'several', refusals, exit: 1 }
 
 export const usageRefusal = (commandPath: string, message: string): Refusal =>
   refuse(`${message}\nSee '${commandPath} -h' for help and examples`)
 
-/** The same refusal with words in front of its message. */
+/** Prefixes an error's message. */
 export function withContext(refusal: Refusal, context: string): Refusal {
   if (refusal.by === 'kubectl' || refusal.by === 'server') return { ...refusal, message: context + refusal.message }
   return refusal
 }
 
-/** Does something for each, one after the other, until one refuses. */
+/** Like `reduce`, but stops at the first error. */
 export function fold<Item, Result extends object>(
   items: readonly Item[],
   start: Result,
@@ -107,7 +107,7 @@ function serverText(status: Status, message: string): string {
   return status.reason ? `Error from server (${status.reason}): ${message}` : `Error from server: ${message}`
 }
 
-/** What was asked for is of no interest to somebody who reached nobody. */
+/** The method and URL at the start of a network error, which kubectl omits when it cannot connect. */
 const ASKED = /^[A-Z][a-z]+ "[^"]*": /
 
 const networkText = (refusal: Refusal & { by: 'network' }): string =>
@@ -115,7 +115,7 @@ const networkText = (refusal: Refusal & { by: 'network' }): string =>
     ? `The connection to the server ${refusal.server} was refused - did you specify the right host or port?`
     : `Unable to connect to the server: ${refusal.message.replace(ASKED, '')}`
 
-/** The message alone, as it stands in a list of several or inside another message. */
+/** The message without a prefix, for use in a list or another message. */
 export function messageOf(refusal: Refusal): string {
   if (refusal.by === 'server') return refusal.message
   if (refusal.by === 'kubectl') return refusal.message
@@ -123,7 +123,7 @@ export function messageOf(refusal: Refusal): string {
   return refusal.by === 'several' ? refusal.refusals.map(messageOf).join(', ') : ''
 }
 
-/** What is printed, ending in a line break. */
+/** Formats an error for standard error, with a trailing newline. */
 export function refusalText(refusal: Refusal): string {
   switch (refusal.by) {
     case 'silence':

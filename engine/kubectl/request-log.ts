@@ -1,9 +1,9 @@
 /**
- * What kubectl writes down of its own work with `-v`: from level 6 on, each request with its answer. So one can see that a command is nothing
- * but a few requests, and which.
+ * kubectl's verbose logging. From `-v=6`, each request is logged with its response status and latency.
  *
  * Upstream: staging/src/k8s.io/client-go/transport/round_trippers.go, tools/clientcmd/loader.go
- * Left out: levels below 6 but for a word about certificates; from level 7 on, headers, bodies and how long each part of a request took.
+ * Left out: messages below level 6, except certificate rotation; the headers, bodies and timing details of level 7 and
+ * above.
  */
 import { klogLine } from '../std/klog.ts'
 import type { HttpRequest, HttpResponse } from './client.ts'
@@ -11,7 +11,7 @@ import { configFiles } from './kubeconfig.ts'
 import { encodeQuery } from './query.ts'
 import type { Session } from './session.ts'
 
-/** As good as any other process id on a person's computer. */
+/** An arbitrary process ID for klog lines. */
 export const PROCESS = 4711
 
 const REQUESTS = 6
@@ -36,7 +36,7 @@ export const STATUS_TEXTS: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 }
 
-/** Runs of kubectl that have said with which kubeconfig they began. */
+/** The kubectl invocations that have already logged their kubeconfig. */
 const begun = new WeakSet<object>()
 
 function beginning({ client, flags }: Session, { credentials }: HttpRequest, write: Write): string {
@@ -48,7 +48,7 @@ function beginning({ client, flags }: Session, { credentials }: HttpRequest, wri
 
 type Write = (level: number, where: string, text: string) => string
 
-/** What is written down of a request, as the level asks for it. */
+/** The log lines for a request at the current verbosity. */
 export function logOf(session: Session, request: HttpRequest, { code }: HttpResponse): string {
   const { client, flags, isConnected, said } = session
   const write: Write = (level, where, text) =>

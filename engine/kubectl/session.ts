@@ -1,6 +1,6 @@
 /**
- * One run of kubectl: where its words go, which server it speaks to and as whom. Everything a command sends goes through
- * `ask`, which adds what every request carries and prints the server's warnings.
+ * The state of one kubectl invocation, and its REST client. Every request goes through `send`, which adds credentials
+ * and headers and prints the server's warnings.
  */
 import { isFailure, type Status } from '../api/status.ts'
 import { formatDuration, parseDuration } from '../std/duration.ts'
@@ -16,14 +16,14 @@ import { logOf } from './request-log.ts'
 
 export interface Session {
   readonly client: Client
-  /** `kubectl create configmap`, as the server is told. */
+  /** The command path, such as `kubectl create configmap`, sent in the kubectl-command header. */
   readonly commandPath: string
   readonly flags: FlagValues
-  /** Grows while the command runs; nobody else sees it. */
+  /** The output buffers, which the command appends to. */
   readonly said: { out: string; err: string; errorsFirst?: boolean; warned: readonly string[] }
-  /** A command that looks again has its connection already. */
+  /** Set for a resumed command, which has already connected. */
   readonly isConnected?: true
-  /** Another program than kubectl, as it calls itself. */
+  /** The User-Agent of a program other than kubectl. */
   readonly agent?: string
 }
 
@@ -47,13 +47,13 @@ export interface Question {
   readonly accept?: string
   readonly contentType?: string
   readonly body?: Tree
-  /** The answer is to be a stream and no single text. */
+  /** Request a connection upgrade to a stream. */
   readonly streams?: true
 }
 
 export const ACCEPT_TABLE =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json'
-/** What commands with typed clients ask for: upstream it is protobuf, which is only another spelling. */
+/** The Accept header of typed clients. Upstream uses protobuf, which carries the same data. */
 export const ACCEPT_TYPED = 'application/json'
 
 const VERSION = 'v1.36.3'
@@ -69,7 +69,7 @@ function headersOf(session: Session, question: Question, connection: Connection)
   }
 }
 
-/** With --request-timeout the server is told how long it may take, too. */
+/** --request-timeout is also sent to the server, as the `timeout` parameter. */
 export function timeLimit({ flags }: Session): Record<string, string> {
   const text = flags.text('request-timeout')
   const limit = parseDuration(/^\d+$/.test(text) ? `${text}s` : text)
@@ -79,7 +79,7 @@ export function timeLimit({ flags }: Session): Record<string, string> {
 const queryOf = (query: Question['query']): Record<string, string> =>
   Object.fromEntries(Object.entries(query ?? {}).filter((entry): entry is [string, string] => entry[1] !== undefined))
 
-/** What came of looking at the server's version, once in a run. */
+/** The result of the version check, cached per invocation. */
 const compared = new WeakMap<object, Refusal | 'same'>()
 
 function compareVersions(session: Session): Refusal | 'same' {
@@ -92,7 +92,7 @@ function compareVersions(session: Session): Refusal | 'same' {
     : refuse(`server version (${goQuote(served)}) differs from client version (${goQuote(VERSION)})`)
 }
 
-/** With --match-server-version nothing is asked of a server before its version is known to be ours. */
+/** With --match-server-version, checks the server's version before the first request. */
 function versionProblem(session: Session): Refusal | undefined {
   if (!session.flags.given('match-server-version')) return undefined
   const known = compared.get(session.said) ?? compareVersions(session)
@@ -100,7 +100,7 @@ function versionProblem(session: Session): Refusal | undefined {
   return known === 'same' ? undefined : known
 }
 
-/** The server's answer as it came, or why there is none. */
+/** Sends a request. Returns the raw response, or a configuration or network error. */
 export function send(session: Session, question: Question): HttpResponse | Refusal {
   const problem = versionProblem(session)
   if (problem) return problem
@@ -128,7 +128,7 @@ export function send(session: Session, question: Question): HttpResponse | Refus
   return response
 }
 
-/** A text goes as it is, even where it is no JSON. */
+/** A string body is sent unchanged, even if it is not JSON. */
 export function bodyText(body: unknown): string {
   if (body === undefined) return ''
   return typeof body === 'string' ? body : JSON.stringify(body)
@@ -145,7 +145,7 @@ export function unreachable(
   return { refused: true, by: 'network', server: host, message, isRefused: reason.includes('connection refused') }
 }
 
-/** The object in the answer. A refusal of the server becomes ours. */
+/** Sends a request and returns the response object. An HTTP error status becomes a KubectlError. */
 export function ask(session: Session, question: Question): TreeMap | Refusal {
   const response = send(session, question)
   if (isRefusal(response)) return response
@@ -158,14 +158,14 @@ export function ask(session: Session, question: Question): TreeMap | Refusal {
 
 const PATH = /^\/apis?(?:\/([^/]+))?\/v[^/]+(?:\/namespaces\/[^/]+(?=\/))?\/([^/]+)(?:\/([^/]+))?/
 
-/** What was asked for, where the server does not say it: ` (get trees.example.com)`. */
+/** Describes the request for an error without a Status body: ` (get trees.example.com)`. */
 function aboutText({ method, path }: Question): string {
   const [, group, resource, name] = PATH.exec(path) ?? []
   const kind = group ? `${resource}.${group}` : resource
   return resource ? ` (${method.toLowerCase()} ${kind}${name ? ` ${name}` : ''})` : ''
 }
 
-/** What an answer means that is no Status. */
+/** The reasons and messages of error responses that have no Status body. */
 const WITHOUT_STATUS: Readonly<Record<number, readonly [reason: Status['reason'], message: string]>> = {
   404: ['NotFound', 'the server could not find the requested resource'],
   405: ['MethodNotAllowed', 'the server does not allow this method on the requested resource'],

@@ -1,5 +1,5 @@
 /**
- * `--sort-by`: rows in the order of a field.
+ * `--sort-by`: sorts objects or table rows by a JSONPath field.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/get/sorter.go
  */
@@ -14,7 +14,7 @@ import type { Session } from './session.ts'
 
 const CHUNK = /(\d+|\D+)/g
 
-/** Text in which runs of digits count as numbers. */
+/** Natural order: runs of digits are compared as numbers. */
 export function naturalLess(a: string, b: string): boolean {
   const [left, right] = [a.match(CHUNK) ?? [], b.match(CHUNK) ?? []]
   for (let at = 0; at < Math.min(left.length, right.length); at++) {
@@ -37,10 +37,10 @@ function less(a: Tree, b: Tree): boolean {
   return Number(a) < Number(b)
 }
 
-/** Only texts and numbers have an order; kubectl gives up at others as soon as there are two to compare. */
+/** Only strings and numbers are sortable. kubectl exits as soon as it has to compare two other values. */
 const isUnsortable = (value: Tree | undefined): boolean => typeof value === 'boolean' || isList(value) || isMap(value)
 
-/** The items in the order of a field; those without it come first. */
+/** Sorts by a field. Items that lack it come first. */
 export function sortedBy<T>(
   session: Session,
   items: readonly T[],

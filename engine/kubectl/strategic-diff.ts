@@ -1,6 +1,6 @@
 /**
- * What must be sent so that one object becomes another: a strategic merge patch, made from two versions (`set image`,
- * `edit`) or from three (`apply`: what was applied last, what is wanted, what is there).
+ * Computes strategic merge patches and JSON merge patches: two-way for `set` and `edit`, three-way (last applied,
+ * desired, live) for `apply`.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/strategicpatch, jsonmergepatch
  */
@@ -15,7 +15,7 @@ interface DiffOptions {
   readonly ignoreChangesAndAdditions?: true
 }
 
-/** How the parts of a field are told apart and merged. */
+/** A field's patch strategy and merge key. */
 interface Rule {
   readonly inside: TypeName | undefined
   readonly merges: boolean
@@ -47,7 +47,7 @@ function ruleFor(type: TypeName | undefined, name: string): Rule {
 
 type Draft = Record<string, Tree>
 
-/** The patch that leads from one map to another; empty when nothing differs. */
+/** The patch from one map to another. Empty if they are equal. */
 function diffMaps(
   original: TreeMap,
   modified: TreeMap,
@@ -82,7 +82,7 @@ function diffKey(
     return
   }
   if (isMap(before) && isMap(after)) {
-    // What is only replaced as a whole is always sent, even where nothing differs.
+    // A field with the replace strategy is always sent, even if it is unchanged.
     if (rule.replaces) {
       take()
       return
@@ -160,17 +160,16 @@ function diffListsOfMaps(
   if (orders) patch[`$setElementOrder/${key}`] = after.map((item) => ({ [rule.key]: (item as TreeMap)[rule.key]! }))
 }
 
-/** Whether the items that both lists have come in the same order. */
+/** Whether both lists have the same merge keys in the same order. */
 function isSameOrder(before: readonly Tree[], after: readonly Tree[], key: string): boolean {
   if (before.length !== after.length) return false
   return before.every((item, index) => keyText(item, key) === keyText(after[index]!, key))
 }
 
-/** Two versions: the patch from one to the other. */
 export const twoWayPatch = (original: TreeMap, modified: TreeMap, type: TypeName | undefined): TreeMap =>
   diffMaps(original, modified, type, {})
 
-/** Joins the patch of deletions with the patch of changes. */
+/** Merges the patch of deletions with the patch of changes. */
 function joinPatches(deletions: TreeMap, changes: TreeMap, type: TypeName | undefined): TreeMap {
   const joined: Draft = { ...deletions }
   for (const key of sortedKeysOf(changes)) {
@@ -195,7 +194,10 @@ function joinLists(deletions: readonly Tree[], changes: readonly Tree[], rule: R
   return [...rest, ...merged]
 }
 
-/** Three versions: everything that differs from what is there, and what was applied once and is not wanted any more. */
+/**
+ * A three-way patch: the changes from the live object, plus deletions of fields that were applied before and are no
+ * longer desired.
+ */
 export function threeWayPatch(
   lastApplied: TreeMap,
   wanted: TreeMap,
@@ -206,8 +208,6 @@ export function threeWayPatch(
   const deletions = diffMaps(lastApplied, wanted, type, { ignoreChangesAndAdditions: true })
   return joinPatches(deletions, changes, type)
 }
-
-// ---- merge patches ---------------------------------------------------------------------------------
 
 /** A JSON merge patch from one object to another. */
 export function mergeDiff(original: TreeMap, modified: TreeMap): TreeMap {
@@ -223,7 +223,7 @@ export function mergeDiff(original: TreeMap, modified: TreeMap): TreeMap {
   return patch
 }
 
-/** Only the nulls of a patch, or everything but them. */
+/** Keeps only the nulls of a patch, or everything except them. */
 function keepNulls(patch: TreeMap, nulls: boolean): TreeMap {
   const kept: Draft = {}
   for (const key of sortedKeysOf(patch)) {
@@ -245,6 +245,6 @@ const joinPlain = (first: TreeMap, second: TreeMap): TreeMap => {
   return joined
 }
 
-/** The same three-way rule for kinds without merge keys, as custom resources are. */
+/** A three-way JSON merge patch, for kinds without merge keys such as custom resources. */
 export const threeWayMergePatch = (lastApplied: TreeMap, wanted: TreeMap, current: TreeMap): TreeMap =>
   joinPlain(keepNulls(mergeDiff(current, wanted), false), keepNulls(mergeDiff(lastApplied, wanted), true))

@@ -1,6 +1,6 @@
 /**
- * A stream into a container: what is typed goes in, what is printed comes out, until the other side ends. `exec`, `attach`, `run -i`, `cp` and
- * `debug` speak through it.
+ * The client side of exec and attach streams: sends standard input to a container and prints its output until the
+ * process exits. Used by `exec`, `attach`, `run -i`, `cp` and `debug`.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/remotecommand
  */
@@ -8,13 +8,13 @@ import type { Ending, GoesOn, Progress } from './command.ts'
 import { isRefusal, type Refusal, refuse, refusedByServer } from './refusal.ts'
 import { complain, type Session, say, send, statusOf } from './session.ts'
 
-/** What the other side answers: what was printed, and how it ended if it has. */
+/** The response body of one poll: new output, and the exit code if the process has exited. */
 interface Streamed {
   readonly stdout?: string
   readonly stderr?: string
-  /** Absent while it runs on. */
+  /** Absent while the process is running. */
   readonly code?: number
-  /** Names the stream in later requests. */
+  /** The stream ID for later requests. */
   readonly stream?: string
 }
 
@@ -22,11 +22,11 @@ export interface Connection {
   readonly path: string
   readonly query: Readonly<Record<string, string>>
   readonly stream?: string
-  /** What is said when it ends. */
+  /** The message printed when the session ends. */
   readonly farewell?: string
 }
 
-/** What was printed on the way, and either how it ended or how to go on. */
+/** The output of one poll, with the exit code or the connection to continue on. */
 export interface Exchanged {
   readonly out: string
   readonly err: string
@@ -34,7 +34,7 @@ export interface Exchanged {
   readonly connection: Connection
 }
 
-/** A door of a Pod with the streams that are wanted; a terminal has one for both outputs. */
+/** Builds a connection to a Pod's exec or attach subresource. With a TTY, stderr is merged into stdout. */
 export const connectionTo = (
   door: 'exec' | 'attach',
   pod: { readonly namespace: string; readonly name: string; readonly container: string },
@@ -52,7 +52,7 @@ export const connectionTo = (
   },
 })
 
-/** Sends what was typed and takes what came back, without a word of its own. */
+/** Sends input and returns the new output without printing it. */
 export function exchange(session: Session, connection: Connection, typed: string): Exchanged | Refusal {
   const answer = send(session, {
     method: 'POST',
@@ -73,7 +73,7 @@ export function exchange(session: Session, connection: Connection, typed: string
   }
 }
 
-/** What the server says before there is a stream is about the connection; the rest comes through it as it is. */
+/** Maps the server's error for a stream request. BadRequest is reported as a failed connection upgrade. */
 function refusedStream(refusal: Refusal): Refusal {
   if (refusal.by !== 'server' || refusal.status.reason === 'NotFound') return refusal
   return refuse(
@@ -81,7 +81,7 @@ function refusedStream(refusal: Refusal): Refusal {
   )
 }
 
-/** As `exchange`, and shows it. */
+/** Like `pollStream`, but prints the output. */
 export function converse(session: Session, connection: Connection, typed: string): Exchanged | Refusal {
   const exchanged = exchange(session, connection, typed)
   if (isRefusal(exchanged)) return exchanged
@@ -92,7 +92,7 @@ export function converse(session: Session, connection: Connection, typed: string
 
 export const typedIn = ({ client }: Session): string => (typeof client.stdin === 'string' ? client.stdin : '')
 
-/** Looks again soon, and at once when something is typed. */
+/** Polls again after 100 ms, or as soon as there is input. */
 export const stayConnected = (progress: unknown, connection: Connection): GoesOn => ({
   goesOn: progress as Progress,
   lookAgainAfter: 100,
@@ -101,11 +101,11 @@ export const stayConnected = (progress: unknown, connection: Connection): GoesOn
 
 interface Conversation {
   readonly connection: Connection
-  /** What was typed before. */
+  /** Input that was read before the stream opened. */
   readonly typed?: string
 }
 
-/** Talks until the other side ends, which `end` understands. */
+/** Streams until the process exits, then passes its exit code to `onExit`. */
 export function talkOn(session: Session, progress: unknown, end: (code: number) => Ending): Ending {
   const { connection: before, typed = '' } = progress as Conversation
   const exchanged = converse(session, before, typed + typedIn(session))
@@ -116,14 +116,14 @@ export function talkOn(session: Session, progress: unknown, end: (code: number) 
   return end(code)
 }
 
-/** What was said of the connection is shown before what comes through it. */
+/** Starts streaming. Pending notices on standard error are flushed first, so that they precede the output. */
 export function talk(session: Session, connection: Connection, end: (code: number) => Ending): Ending {
   const conversation: Conversation = { connection, typed: typedIn(session) }
   if (session.said.err !== '') return { ...stayConnected(conversation, connection), lookAgainAfter: 1 }
   return talkOn(session, { connection }, end)
 }
 
-/** Whether there can be a terminal; says so when one is wanted in vain. */
+/** Whether a TTY can be used. Warns if one is requested but standard input is not a terminal. */
 export function canUseTerminal(session: Session, isWanted: boolean): boolean {
   const isTerminal = session.client.isTerminal ?? false
   if (isWanted && !isTerminal)

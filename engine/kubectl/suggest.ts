@@ -1,6 +1,10 @@
-/** "Did you mean this?": commands that are spelled nearly like what was typed. Upstream: github.com/spf13/cobra. */
+/**
+ * The "Did you mean this?" suggestions for an unknown command.
+ *
+ * Upstream: github.com/spf13/cobra
+ */
 
-/** How many letters must change to make one word of the other. */
+/** The Levenshtein distance. */
 export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_item, index) => index)
   for (let i = 1; i <= a.length; i++) {
@@ -12,7 +16,7 @@ export function editDistance(a: string, b: string): number {
   return row[b.length]!
 }
 
-/** What other programs call it. */
+/** Common names for a command in other tools, like cobra's SuggestFor. */
 const OTHER_WORDS: Readonly<Record<string, readonly string[]>> = {
   delete: ['remove', 'rm'],
   describe: ['inspect'],

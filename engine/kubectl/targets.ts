@@ -1,6 +1,6 @@
 /**
- * Which objects a command line speaks of: `pods web`, `deploy/web svc/web`, `-f app.yaml`, `pods -l app=web`, `--all`. One
- * place decides it for every verb, with the same words when it cannot be told.
+ * The resource builder: resolves arguments and flags such as `pods web`, `deploy/web svc/web`, `-f app.yaml`, `-l
+ * app=web` and `--all` into the objects that a command operates on.
  *
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/resource/builder.go
  */
@@ -17,21 +17,24 @@ import { type Manifest, type Manifests, type Mapper, readManifests, readStream, 
 import { isNotFound, isRefusal, messageOf, type Refusal, refuse, severalRefusals, withContext } from './refusal.ts'
 import { ask, type Question, type Session } from './session.ts'
 
-/** One object a command is about. From a file it has a source, and perhaps no resource when nobody was asked. */
+/**
+ * One object that a command operates on, like upstream's resource.Info. With --local, `resource` is guessed from the
+ * kind.
+ */
 export interface Target {
   readonly resource: Resource
   readonly name: string
-  /** Empty for what lives in no namespace. */
+  /** Empty for cluster-scoped objects. */
   readonly namespace: string
-  /** The file it came from; empty when it was named. */
+  /** The file that it was read from. Empty if it was named in an argument. */
   readonly source: string
   readonly object: TreeMap
 }
 
-/** All objects of some types, perhaps only those that a selector picks. */
+/** A list request for one resource type, with optional selectors. */
 export interface Listing {
   readonly resource: Resource
-  /** Undefined: in every namespace. */
+  /** Undefined for all namespaces. */
   readonly namespace: string | undefined
   readonly labelSelector: string
   readonly fieldSelector: string
@@ -42,7 +45,7 @@ export type Plan =
       readonly is: 'targets'
       readonly targets: readonly Target[]
       readonly refusals: readonly Refusal[]
-      /** Whether the line speaks of one thing: one name, or one file, whatever it holds. */
+      /** Whether the arguments name a single item: one name, or one file regardless of its content. */
       readonly single: boolean
       readonly fromFiles: boolean
     }
@@ -57,16 +60,16 @@ export interface TargetOptions {
   readonly fieldSelector?: string
   readonly all?: boolean
   readonly allNamespaces?: boolean
-  /** `kubectl get pods` means all of them; `kubectl delete pods` nothing yet. */
+  /** A bare type selects all its objects, as in `kubectl get pods` but not `kubectl delete pods`. */
   readonly typeMeansAll?: boolean
-  /** The type is the command's own, and never a category. */
+  /** The command supplies the type, so it is not expanded as a category. */
   readonly typeIsKnown?: true
-  /** Arguments without a type are of this one: `kubectl logs web` is about a Pod. */
+  /** The type of arguments that have none, such as `pods` in `kubectl logs web`. */
   readonly defaultType?: string
-  /** Nothing may be asked of a server. */
+  /** Do not contact the server. */
   readonly local?: boolean
   readonly check?: Mapper
-  /** What to say when more than single objects are asked for. */
+  /** If set, selecting multiple objects fails with this message. */
   readonly bulkProblem?: string
 }
 
@@ -95,7 +98,7 @@ export const FILENAME_FLAGS = (help: string): Flags => ({
   recursive: { kind: 'bool', short: 'R', help: 'Read the directories of -f with all that is below them.' },
 })
 
-/** The arguments, sorted into types, names and pairs of both. */
+/** The arguments, classified into types, names and type/name pairs. */
 interface Words {
   readonly types: readonly string[]
   readonly names: readonly string[]
@@ -146,12 +149,12 @@ function sortWords(
   return { types, names: args.slice(1), pairs: [] }
 }
 
-/** `web`, `deploy/web`: names of the default type unless they say otherwise. */
+/** Parses `web` or `deploy/web`, using the default type where none is given. */
 function sortNames(args: readonly string[], defaultType: string): Words | Refusal {
   return pairsOf(args.map((word) => (word.includes('/') ? word : `${defaultType}/${word}`)))
 }
 
-/** What the command line says of files and folders of manifests. */
+/** The values of -f, -k and -R. */
 export const filesOf = (flags: FlagValues): Pick<TargetOptions, 'filenames' | 'kustomize' | 'recursive'> => ({
   filenames: flags.list('filename'),
   kustomize: flags.text('kustomize'),
@@ -160,7 +163,7 @@ export const filesOf = (flags: FlagValues): Pick<TargetOptions, 'filenames' | 'k
 
 const hasSelector = (options: TargetOptions): boolean => Boolean(options.labelSelector || options.fieldSelector)
 
-/** Decides what a command line is about, asking the server only for the kinds it serves. */
+/** Resolves the arguments into named objects or list requests. It uses discovery but fetches no objects. */
 export function planTargets(session: Session, options: TargetOptions): Plan | Refusal {
   const filenames = options.filenames ?? []
   const fromFiles = filenames.length > 0 || Boolean(options.kustomize)
@@ -227,7 +230,7 @@ function readKustomized(session: Session, directory: string, check: Mapper = () 
   return isRefusal(text) ? text : readStream(text, directory, check)
 }
 
-/** A selector picks among objects of files as it does among those of the server. */
+/** Filters the objects from manifests by a label selector. */
 function pickedBy(text: string | undefined, targets: readonly Target[]): readonly Target[] | Refusal {
   if (!text) return targets
   const selector = parseSelector(text)
@@ -246,7 +249,7 @@ function planFiles(session: Session, options: TargetOptions, words: Words): Plan
         recursive: options.recursive ?? false,
         ...(options.check && { check: options.check }),
       })
-  // What cannot be built is told like a file that cannot be read.
+  // A kustomize error is reported like an unreadable file.
   if (isRefusal(read) && options.kustomize)
     return { is: 'targets', targets: [], refusals: [read], single: false, fromFiles: true }
   if (isRefusal(read)) return read
@@ -269,7 +272,7 @@ const textAt = (object: TreeMap, ...path: string[]): string => {
   return typeof value === 'string' ? value : ''
 }
 
-/** What can be told of a kind without a server: its name in lower case. */
+/** Guesses a resource from its kind, without discovery. */
 export function guessResource(object: TreeMap): Resource {
   const apiVersion = textAt(object, 'apiVersion')
   const slash = apiVersion.indexOf('/')
@@ -333,12 +336,10 @@ function mapManifest(session: Session, { object, source }: Manifest): Target | R
 const unrecognized = (_session: Session, refusal: Refusal, source: string): Refusal =>
   refusal.by === 'network' ? refuse(`unable to recognize ${goQuote(source)}: ${messageOf(refusal)}`) : refusal
 
-// ---- asking the server ---------------------------------------------------------------------------
-
 export const targetPath = ({ resource, namespace, name }: Target, subresource?: string): string =>
   pathOf(resource, namespace || undefined, name, subresource)
 
-/** The object as it is now. When it is not there, perhaps its namespace is not either, which says more. */
+/** Fetches an object. If it is not found and its namespace is also missing, returns the namespace's error. */
 export function getTarget(
   session: Session,
   target: Target,
@@ -355,7 +356,7 @@ export function getTarget(
 
 export const CHUNK = '500'
 
-/** All pages of a list. */
+/** Fetches all pages of a list. */
 export function getListing(
   session: Session,
   listing: Listing,
@@ -382,7 +383,7 @@ export function getListing(
   }
 }
 
-/** A refused list says of what. */
+/** Adds the resource and selectors to a list error. */
 function listRefusal(refusal: Refusal, { resource, labelSelector, fieldSelector }: Listing): Refusal {
   if (refusal.by !== 'server' || (refusal.status.reason !== 'NotFound' && refusal.status.reason !== 'BadRequest'))
     return refusal
@@ -431,7 +432,7 @@ interface FindOptions extends TargetOptions {
   readonly limit?: string | undefined
 }
 
-/** As `findObjects`, for commands that read objects into Go's types: what was defined in the cluster has none. */
+/** Like `findObjects`, for commands that decode into typed objects. Custom resources are rejected. */
 export function findTypedObjects(session: Session, options: FindOptions): Found | Refusal {
   const found = findObjects(session, { check: typeMetaProblem, ...options })
   const foreign = isRefusal(found) ? undefined : found.targets.find(({ object }) => !isBuiltIn(object))
@@ -443,7 +444,7 @@ export function findTypedObjects(session: Session, options: FindOptions): Found 
   )
 }
 
-/** The objects themselves: named ones are fetched, lists are taken apart. Files stay as written unless `latest`. */
+/** Fetches named objects and expands lists. Objects from files are not fetched unless `latest` is set. */
 export function findObjects(session: Session, options: FindOptions): Found | Refusal {
   const plan = planTargets(session, options)
   if (isRefusal(plan)) return plan
@@ -466,15 +467,15 @@ export function findObjects(session: Session, options: FindOptions): Found | Ref
 }
 
 export interface FindChoices {
-  /** What is on the server, though files say more. */
+  /** Fetch the live object even if it comes from a file. */
   readonly latest?: boolean
   readonly question?: Partial<Question>
   readonly limit?: string | undefined
-  /** Nothing is asked at all. */
+  /** Do not fetch named objects. */
   readonly local?: boolean
 }
 
-/** Goes to one object after another: each is acted upon before the next is asked for. */
+/** Visits the objects in order. Each is processed before the next is fetched. */
 export function visitObjects(
   session: Session,
   plan: Plan,
@@ -496,10 +497,10 @@ export function visitObjects(
   return refusals
 }
 
-/** The end of a command that went on after refusals. */
+/** The result of a command that continued after errors. */
 export const endWith = (refusals: readonly Refusal[]): Refusal | undefined => severalRefusals(refusals)
 
-/** The namespace a command works in. */
+/** The effective namespace of the command. */
 export function namespaceOf(session: Session): string {
   const connection = connectionOf(session.client, session.flags)
   return isRefusal(connection) ? session.flags.text('namespace') || 'default' : connection.namespace

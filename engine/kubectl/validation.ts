@@ -1,8 +1,9 @@
 /**
- * What kubectl does with a manifest before it sends it: it looks whether it is an object at all, and asks the server
- * whether it will check the fields itself. Servers since v1.27 do, so nothing more is checked here.
+ * Client-side validation of manifests. kubectl checks that a document has apiVersion and kind, and makes upstream's
+ * OpenAPI requests to see whether the server validates fields. Servers since v1.27 do, so nothing more is checked here.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/validation. Left out: checking fields on this side, for servers that do not.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/validation
+ * Left out: client-side schema validation for older servers.
  */
 import { goQuote } from '../std/go-text.ts'
 import { isList, isMap, treeAt } from '../std/tree.ts'
@@ -33,22 +34,22 @@ function shapeProblem(object: unknown): string | undefined {
     : undefined
 }
 
-/** What has been asked in this run. */
+/** The responses already fetched in this invocation. */
 interface Asked {
   index?: unknown
   oldDocument?: true
-  /** The kinds that are defined in the cluster: `Boat.sea.example`. */
+  /** The kinds that CRDs define, such as `Boat.sea.example`. */
   definitions?: readonly string[]
 }
 
-/** The old document knows every kind. */
+/** Fetches the OpenAPI v2 document, which covers every kind, at most once. */
 function askForAll(session: Session, asked: Asked): void {
   if (asked.oldDocument) return
   asked.oldDocument = true
   openapiWhole(session)
 }
 
-/** A kind that no document knows may have been defined just now. */
+/** A kind that is in no OpenAPI document can belong to a newly created CRD. */
 function isDefined(session: Session, asked: Asked, group: string, kind: string): boolean {
   if (!asked.definitions) {
     const answer = send(session, { method: 'GET', path: '/apis/apiextensions.k8s.io/v1/customresourcedefinitions' })
@@ -60,10 +61,10 @@ function isDefined(session: Session, asked: Asked, group: string, kind: string):
   return asked.definitions.includes(`${kind}.${group}`)
 }
 
-/** Kinds that only subresources have are in no document of their group, but in the old one. */
+/** Kinds that appear only in the v2 document, so no CRD lookup is needed. */
 const ONLY_BEHIND_OTHERS = ['List', 'Scale']
 
-/** Asks for the document of the object's group, and further where that does not know it. */
+/** Looks the kind up in its group's v3 document, and falls back to CRDs and the v2 document. */
 function askServer(session: Session, asked: Asked, apiVersion: string, kind: string): Refusal | undefined {
   const index = asked.index ?? openapiIndex(session)
   if (isRefusal(index)) return index
@@ -71,7 +72,7 @@ function askServer(session: Session, asked: Asked, apiVersion: string, kind: str
   const { group, version } = splitGroupVersion(apiVersion)
   const address = documentAddress(index, group, version)
   if (address && !kind.endsWith('List') && describesKind(openapiDocument(session, address), kind)) return undefined
-  // What the server can check of namespaces it can check of what is defined in it, too.
+  // For a custom resource, upstream checks the support for fieldValidation on Namespaces instead.
   if (!address && isDefined(session, asked, group, kind)) {
     openapiDocument(session, documentAddress(index, '', 'v1') ?? '')
     return undefined
@@ -81,14 +82,14 @@ function askServer(session: Session, asked: Asked, apiVersion: string, kind: str
   return undefined
 }
 
-/** Of a list only the items are looked at. */
+/** A List is validated by its items, so an empty one passes. */
 function listProblem(object: unknown, message: string): string | undefined {
   const items = treeAt(object, 'items')
   if (!isList(items)) return 'invalid object to validate'
   return items.length > 0 ? message : undefined
 }
 
-/** A check of each document, as `apply`, `create` and `replace` make it. */
+/** Builds the per-document validator for `apply`, `create` and `replace`. */
 export function validator(session: Session, fieldValidation: string): Mapper {
   const asked: Asked = {}
   return (object, source) => {

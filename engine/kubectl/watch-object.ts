@@ -1,6 +1,6 @@
 /**
- * Following one object: what it is now, and each change of it. `rollout status` and `wait` do so, as real clients do: a watch
- * that begins with what is there.
+ * Watches a single object, starting with its current state (a watch list). Used by `rollout status`, `wait` and
+ * `delete`.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/watch/until.go
  */
@@ -13,10 +13,10 @@ import type { Target } from './targets.ts'
 import { FIRST, type WatchEvent, watchOn } from './watch.ts'
 
 export interface ObjectPlace {
-  /** Of the list. */
+  /** The path of the collection. */
   readonly path: string
   readonly name: string
-  /** Up to where everything is known; empty in the beginning. */
+  /** The last resourceVersion seen. Empty before the first poll. */
   readonly seen: string
 }
 
@@ -33,7 +33,7 @@ export interface ObjectNews {
 
 const isNews = ({ type }: WatchEvent): boolean => type !== 'BOOKMARK'
 
-/** What has happened to the object since the last look; in the beginning, what it is. */
+/** Returns the object's events since the last poll. The first poll returns its current state. */
 export function newsOf(session: Session, place: ObjectPlace): ObjectNews | Refusal {
   const news = watchOn(session, {
     path: place.path,

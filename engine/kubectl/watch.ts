@@ -1,6 +1,6 @@
 /**
- * Watching as a terminal does it: what has happened since the last look. The connection is not kept open; where it stands
- * is a resource version, which is plain data.
+ * A polling watch client. No connection stays open; each poll returns the events after a resourceVersion, so the
+ * watch's position is serializable.
  */
 import { isList, isMap, type TreeMap, treeAt } from '../std/tree.ts'
 import { isRefusal, type Refusal } from './refusal.ts'
@@ -11,7 +11,7 @@ export interface WatchPlace {
   readonly query: Readonly<Record<string, string | undefined>>
   readonly accept: string
   readonly resourceVersion: string
-  /** Columns of the table, which only the first answer carries. */
+  /** The Table's column definitions, which only the first response includes. */
   readonly definitions?: readonly TreeMap[]
 }
 
@@ -25,7 +25,7 @@ export interface News {
   readonly place: WatchPlace
 }
 
-/** Asked for by who wants to hear first of what there is, and where that ends. */
+/** The query parameters of a watch list: the existing objects are sent first, followed by a bookmark. */
 export const FIRST = { allowWatchBookmarks: 'true', resourceVersionMatch: 'NotOlderThan', sendInitialEvents: 'true' }
 
 const versionOf = (object: TreeMap): string | undefined => {
@@ -35,7 +35,7 @@ const versionOf = (object: TreeMap): string | undefined => {
   return typeof version === 'string' && version !== '' ? version : undefined
 }
 
-/** What has happened at a place, and where to look from next time. */
+/** Returns the new events and the cursor for the next poll. */
 export function watchOn(session: Session, place: WatchPlace): News | Refusal {
   const answer = ask(session, {
     method: 'GET',

@@ -1,8 +1,8 @@
 /**
- * Manifests that lie on a server, as guides name them: `kubectl apply -f https://…`.
+ * Fetches manifests from a URL, as in `kubectl apply -f https://…`.
  *
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go
- * Left out: further attempts when a server is busy.
+ * Left out: retries on server errors.
  */
 import { goQuote } from '../std/go-text.ts'
 import type { Client, HttpResponse } from './client.ts'

@@ -1,8 +1,8 @@
 /**
- * The API of a metrics server: Pods and nodes by the same names as the objects that they are about, to be read and never written.
+ * The metrics.k8s.io API of metrics-server: read-only NodeMetrics and PodMetrics.
  *
  * Upstream: sigs.k8s.io/metrics-server (pkg/api)
- * Left out: answers as tables; watching.
+ * Left out: Table responses; watch.
  */
 import type { Draft } from '../api/object.ts'
 import { matchesLabels, type Selector } from '../api/selector.ts'
@@ -12,16 +12,16 @@ import type { Node, Pod } from '../api/types.generated.ts'
 import type { Millis } from '../std/time.ts'
 import { askedAt, GROUP_VERSION, nodeMetrics, type PlacedPod, podMetrics } from './samples.ts'
 
-/** What the server sees of the cluster. */
+/** The cluster as metrics-server sees it. */
 export interface Measurable {
   readonly now: Millis
-  /** When it first asked the kubelets. */
+  /** The time of the first scrape. */
   readonly firstAt: Millis
   readonly nodes: () => readonly Node[]
   readonly pods: (namespace: string | undefined) => readonly Pod[]
-  /** What runs on a machine; undefined when its kubelet does not answer. */
+  /** The Pods on a node, or undefined if its kubelet is unreachable. */
   readonly podsOn: (node: string) => readonly PlacedPod[] | undefined
-  /** The same of one Pod. */
+  /** The same for one Pod. */
   readonly placed: (pod: Pod) => PlacedPod | undefined
 }
 

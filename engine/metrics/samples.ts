@@ -1,9 +1,9 @@
 /**
- * What a metrics server has to say at a moment: of containers and machines, how much they used between the last two times that it asked.
- * Who began in between is measured from then, if that was long enough; of others nothing is known yet.
+ * Computes PodMetrics and NodeMetrics from the usage between metrics-server's last two scrapes. A container that
+ * started in between is measured from its start, if that window is long enough.
  *
  * Upstream: sigs.k8s.io/metrics-server (pkg/storage)
- * Left out: that kubelets are asked at different moments.
+ * Left out: staggering of scrapes across kubelets.
  */
 import type { Node, Pod } from '../api/types.generated.ts'
 import { PERIOD, periodOf } from '../images/request-period.ts'
@@ -15,11 +15,11 @@ import { cpuText, memoryText, sumOfUse, type Use, useOfContainer } from './use.t
 
 const LEAST_WINDOW = seconds(10)
 
-/** The last time that it asked, if it ever did. */
+/** The time of the latest scrape, or undefined before the first. */
 export const askedAt = (firstAt: Millis, now: Millis): Millis | undefined =>
   periodOf(now) >= firstAt ? periodOf(now) : undefined
 
-/** For how long a container was measured; undefined if for too short. */
+/** A container's measurement window, or undefined if it is too short. */
 function windowOf({ startedAt }: ContainerRecord, firstAt: Millis, at: Millis): Millis | undefined {
   const before = at - PERIOD
   if (startedAt <= before) return before >= firstAt ? PERIOD : undefined
@@ -32,13 +32,13 @@ interface Measured {
   readonly use: Use
 }
 
-/** What runs of a Pod, and how much of a processor its machine has. */
+/** A Pod's record and its node's CPU capacity. */
 export interface PlacedPod {
   readonly record: PodRecord
   readonly milliCpu: number
 }
 
-/** Each running container; undefined where one was not measured yet. */
+/** A sample for each running container, or undefined if any has none yet. */
 function measuredIn(
   { record: { pod, runtime, processes }, milliCpu }: PlacedPod,
   firstAt: Millis,
@@ -86,7 +86,7 @@ export function podMetrics(placed: PlacedPod, firstAt: Millis, at: Millis, now: 
 
 const MEBIBYTE = 2 ** 20
 
-/** The system of a machine, with kubelet and container runtime. */
+/** The usage of the operating system, the kubelet and the container runtime. */
 export const SYSTEM: Use = { milliCpu: 42, bytes: 610 * MEBIBYTE }
 
 export function nodeMetrics(node: Node, pods: readonly PlacedPod[], firstAt: Millis, at: Millis, now: Millis) {

@@ -1,8 +1,8 @@
 /**
- * What containers use. Nobody measures it while nobody asks: a program's habits, the requests it answered and what it was told to do say how
- * busy it was, so it is worked out when somebody looks.
+ * Container CPU and memory usage, computed on demand from each program's baseline, its arguments and the requests that
+ * it served.
  *
- * Left out: what disks and networks do; programs that slow each other down on a machine that is too small for them.
+ * Left out: disk and network usage; CPU contention between containers.
  */
 
 import { milliOf } from '../api/quantity-units.ts'
@@ -13,14 +13,13 @@ import type { Process } from '../node/runtime/process.ts'
 import type { Millis } from '../std/time.ts'
 
 export interface Use {
-  /** Thousandths of a processor. */
   readonly milliCpu: number
   readonly bytes: number
 }
 
 const MEBIBYTE = 2 ** 20
 
-/** The processors that a program keeps busy without being asked for anything. */
+/** The number of cores that a busy loop or `stress` keeps occupied. */
 function busyCores({ program, argv, state }: Process): number {
   if (program === 'shell') return (state as { readonly isBusy?: true } | null)?.isBusy ? 1 : 0
   if (program !== 'stress') return 0
@@ -28,14 +27,14 @@ function busyCores({ program, argv, state }: Process): number {
   return at < 0 ? 0 : Number(argv[at]!.split('=')[1] ?? argv[at + 1] ?? 0)
 }
 
-/** Requests that were answered in the period that begins then. */
+/** The requests served in the period that starts at `since`. */
 const answeredIn = ({ answered }: Process, since: Millis): number => {
   if (!answered) return 0
   const ago = answered.since - since
   return ago === 0 ? answered.now : ago === PERIOD ? answered.before : 0
 }
 
-/** Without what requests cost. */
+/** CPU usage excluding the cost of requests. */
 const steadyMilliCpu = (instance: Process): number =>
   instance.milliCpu ?? habitOf(instance.program).idle + busyCores(instance) * 1000
 
@@ -58,7 +57,7 @@ const mostOf = ({ resources }: Container, ofMachine: number): number => {
   return Math.min(ofMachine, limit === undefined ? ofMachine : milliOf(limit))
 }
 
-/** How long a container has kept processors busy since it began, in milliseconds of one of them. */
+/** A container's cumulative CPU time, in milliseconds. */
 export function workOfContainer(
   spec: Container,
   processes: readonly Process[],
@@ -70,7 +69,7 @@ export function workOfContainer(
   return Math.min((steady * age) / 1000 + requests, (mostOf(spec, ofMachine) * age) / 1000)
 }
 
-/** Of all processes of a container, in the period that begins then; never more than it may have, or its machine has. */
+/** A container's usage in the period that starts at `since`. CPU is capped by its limit and the node's capacity. */
 export function useOfContainer(spec: Container, processes: readonly Process[], since: Millis, most: number): Use {
   const { milliCpu, bytes } = sumOfUse(processes.map((instance) => useOfProcess(instance, since)))
   return { milliCpu: Math.min(milliCpu, mostOf(spec, most)), bytes }

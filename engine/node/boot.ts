@@ -1,10 +1,9 @@
 /**
- * A machine loses its power, and gets it back. Everything that ran is gone in an instant and nobody is told; when the machine is up
- * again the runtime finds its records of containers that no longer run, and the kubelet makes new ones. What was on the disk is
- * still there: logs, images, the files of volumes.
+ * Machine crash and reboot. A crash stops everything at once, without reporting it. After the reboot the runtime marks
+ * its containers as exited and the kubelet creates new ones. Logs, images and volume files survive.
  *
  * Upstream: containerd's CRI plugin (restart: recovery of containers in state unknown)
- * Left out: an emptyDir in memory keeps its files; Flannel's own Pod, until which a real machine makes no sandboxes.
+ * Left out: clearing memory-backed emptyDir volumes; waiting for Flannel's Pod before creating sandboxes.
  */
 import type { At } from '../std/at.ts'
 import { setSorted, sortedKeys } from '../std/sorted.ts'
@@ -22,7 +21,7 @@ export const crashMachine = (machine: Machine, at: At): Machine => ({
   kubelet: { ...machine.kubelet, running: false, stoppedAt: at.now },
 })
 
-/** What containerd says of a container that it cannot ask any more. */
+/** Marks a container as containerd does when it cannot recover its task. */
 const lost = (container: ContainerRecord, now: Millis): ContainerRecord =>
   container.state === 'exited'
     ? container
@@ -41,7 +40,7 @@ const forgotten = (record: PodRecord, now: Millis): PodRecord => ({
   stopping: NONE,
 })
 
-/** The machine is up again; its kubelet is about to start. */
+/** Reboots the machine. The kubelet is started separately. */
 export function bootMachine(machine: Machine, at: At): Machine {
   let { pods } = machine
   for (const uid of sortedKeys(pods)) pods = setSorted(pods, uid, forgotten(recordIn(machine, uid)!, at.now))

@@ -1,5 +1,5 @@
 /**
- * The programs of Kubernetes that run on a machine itself and not in a Pod, and where they listen: some only for their own machine.
+ * The ports of the Kubernetes daemons that run directly on a machine: the kubelet and kube-proxy.
  *
  * Upstream: staging/src/k8s.io/cluster-bootstrap, pkg/cluster/ports
  */
@@ -20,11 +20,11 @@ const OPEN: readonly Open[] = [
   { daemon: 'kube-proxy', address: '::', port: 10_256 },
 ]
 
-/** Where somebody made the cluster with kubeadm, kube-proxy is a Pod. */
+/** In a kubeadm cluster kube-proxy runs as a Pod, so it is not listed. */
 export const openOn = ({ kubelet, bare }: Machine): readonly Open[] =>
   kubelet.running ? OPEN.filter(({ daemon }) => daemon === 'kubelet' || !bare) : []
 
-/** Who answers at a port of the machine, to somebody who asks for this address. */
+/** Returns the daemon that listens on the given address and port. */
 export const daemonAt = (machine: Machine, asked: string, port: number): Daemon | undefined =>
   openOn(machine).find((one) => one.port === port && (one.address === '::' || asked.startsWith('127.')))?.daemon
 

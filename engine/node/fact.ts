@@ -1,7 +1,6 @@
 /**
- * What happens on a machine, told afterwards: a sandbox was made, an image came, a process ended, a probe is due. Every
- * fact names the pod by uid and what it is about by id, so that one which comes too late (the pod is gone, the container
- * was replaced) finds nothing and does nothing.
+ * The facts that a machine handles. Each identifies its Pod by UID and its container by ID, so a stale fact (the Pod is
+ * gone, or the container was replaced) has no effect.
  */
 
 import type { SignalName } from '../images/program.ts'
@@ -10,44 +9,47 @@ import type { ServiceName } from './host/service.ts'
 import type { ProbeAnswer, ProbeKind } from './kubelet/probe-worker.ts'
 
 export type MachineFact =
-  /** The kubelet comes up and makes itself known to the API server. */
+  /** The kubelet starts and registers its Node. */
   | { readonly type: 'kubelet/started' }
   | { readonly type: 'kubelet/stopped' }
-  /** Something about the machine that people can see has changed or may have: the Node's status is looked at again. */
+  /** The Node status may have changed and is recomputed. */
   | { readonly type: 'node/statusDue' }
-  /** Somebody changed files that programs of the machine go by. */
+  /** Configuration files on the machine changed. */
   | { readonly type: 'files/changed' }
-  /** Somebody has logged in: a shell begins, or the command that was asked for. */
+  /** A user logged in, to run a shell or the given command. */
   | {
       readonly type: 'login/opened'
       readonly session: string
       readonly command?: string
       readonly terminal?: true
     }
-  /** An administrator wants a service otherwise; or, without being asked, a kubelet is started again, or finds its runtime. */
+  /**
+   * A systemd operation. `retry` is an automatic kubelet restart; `found` means that the kubelet connected to its
+   * runtime.
+   */
   | {
       readonly type: 'service/asked'
       readonly service: ServiceName
       readonly verb: 'start' | 'stop' | 'restart' | 'enable' | 'disable' | 'retry' | 'found'
     }
-  /** The kubelet looks how its machine is, after something changed there. */
+  /** The kubelet re-evaluates the node conditions after a change. */
   | { readonly type: 'node/judged' }
-  /** A pod that comes from a file may lack its mirror. */
+  /** A static Pod may be missing its mirror Pod. */
   | { readonly type: 'mirror/missed'; readonly pod: string }
-  /** A pod worker's own queue: it wanted to look at its pod again at this time. */
+  /** A pod worker's scheduled sync is due. */
   | { readonly type: 'pod/due'; readonly pod: string; readonly at: Millis }
-  /** The kubelet lists what runs, once a second, and notices what changed (upstream's PLEG). */
+  /** A PLEG relist, which runs once a second and detects container state changes. */
   | { readonly type: 'pod/relisted'; readonly pod: string }
-  /** There may be room now for what a pod's containers were to be given. */
+  /** A deferred in-place resize is retried. */
   | { readonly type: 'resize/retried'; readonly pod: string }
-  /** What could not be told the API server is tried again. */
+  /** A failed status update is retried. */
   | { readonly type: 'status/retried'; readonly pod: string }
-  /** Nothing of a removed pod is left. */
+  /** Cleanup of a removed Pod is complete. */
   | { readonly type: 'pod/forgotten'; readonly pod: string }
-  /** The files of ConfigMaps, Secrets and the like are written anew. */
+  /** ConfigMap, Secret and similar volumes are refreshed. */
   | { readonly type: 'volumes/refreshed'; readonly pod: string }
   | { readonly type: 'deadline/passed'; readonly pod: string }
-  /** The kubelet looks how much a pod has written to the disk. */
+  /** The kubelet measures a Pod's ephemeral storage usage. */
   | { readonly type: 'disk/measured'; readonly pod: string }
   | { readonly type: 'mount/retried'; readonly pod: string; readonly at: Millis }
   | { readonly type: 'sandbox/created'; readonly pod: string }
@@ -55,14 +57,14 @@ export type MachineFact =
   | { readonly type: 'image/pulled'; readonly image: string }
   | { readonly type: 'image/pullFailed'; readonly image: string; readonly message: string }
   | { readonly type: 'container/started'; readonly pod: string; readonly container: string }
-  /** A process has come to the time it waited for, or ends. */
+  /** A process's timer expired, or the process exits. */
   | { readonly type: 'process/woke'; readonly pod: string; readonly process: string; readonly at: Millis }
-  /** Somebody on the machine ended a container's first process. */
+  /** A container's main process was killed from the host. */
   | {
       readonly type: 'process/killed'
       readonly pod: string
       readonly container: string
-      /** SIGKILL when not given. */
+      /** Defaults to SIGKILL. */
       readonly signal?: SignalName
     }
   | {
@@ -71,14 +73,14 @@ export type MachineFact =
       readonly container: string
       readonly session: string
       readonly argv: readonly string[]
-      /** Somebody sits at a terminal behind it. */
+      /** Set if the session has a TTY. */
       readonly terminal?: true
     }
-  /** Text for the first process of a container. */
+  /** Input for the stdin of a container's main process. */
   | { readonly type: 'container/typed'; readonly pod: string; readonly container: string; readonly text: string }
   | { readonly type: 'session/typed'; readonly pod: string; readonly session: string; readonly text: string }
   | { readonly type: 'session/closed'; readonly pod: string; readonly session: string }
-  /** SIGTERM was not enough. */
+  /** The termination grace period expired. */
   | { readonly type: 'grace/ended'; readonly pod: string; readonly container: string }
   /** `problem`: why the hook failed. */
   | {
@@ -95,7 +97,7 @@ export type MachineFact =
       readonly probe: ProbeKind
       readonly at: Millis
     }
-  /** An answer that took its time, or the end of the time it was given. */
+  /** A delayed probe result or a probe timeout. */
   | {
       readonly type: 'probe/answered'
       readonly pod: string

@@ -1,8 +1,8 @@
 /**
- * What a container has printed, as `kubectl logs` asks for it: of the container that runs or ran last, or of the one before.
+ * Container logs for `kubectl logs`, from the current or the previous instance.
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (validateContainerLogStatus), pkg/kubelet/kuberuntime/logs
- * Left out: reading logs over the wire in pieces as they grow; whoever follows looks again.
+ * Left out: streaming; clients that follow a log poll for it.
  */
 
 import type { ContainerStatus } from '../api/types.generated.ts'
@@ -27,7 +27,7 @@ export type LogAnswer = { readonly text: string } | { readonly problem: string }
 
 const bad = (problem: string): LogAnswer => ({ problem })
 
-/** The container whose log is meant, by id, or why there is none. */
+/** Selects the container instance whose log is requested, or returns the error. */
 function logContainer(
   status: ContainerStatus,
   pod: string,
@@ -68,7 +68,7 @@ function written(output: Output, options: LogOptions): string {
   return options.limitBytes === undefined ? text : text.slice(0, options.limitBytes)
 }
 
-/** The same as its file has it: with the time and the stream before each line, and a mark where a line is only the beginning of one. */
+/** Formats a log in the CRI log file format: timestamp, stream, and F or P for a full or partial line. */
 export function linesWithStreams(record: PodRecord, id: string): string {
   const { pieces } = processById(record.processes, id)?.output ?? NO_OUTPUT
   return pieces
@@ -80,7 +80,6 @@ export function linesWithStreams(record: PodRecord, id: string): string {
     .join('')
 }
 
-/** What one container has printed, by its id. */
 export const logOfContainer = (record: PodRecord, id: string, options: LogOptions): string =>
   written(processById(record.processes, id)?.output ?? NO_OUTPUT, options)
 
@@ -111,7 +110,7 @@ export function readContainerLog(
   return record ? readLog(record, container, options) : bad(`pod "${pod}" not found`)
 }
 
-/** The machine after a container of a pod has written something more to its log. */
+/** Appends text to the log of a running container. */
 export function withOutput(machine: Machine, pod: string, container: string, text: string, at: Millis): Machine {
   const record = recordIn(machine, pod)
   const running = record?.runtime.containers.find(({ name, state }) => name === container && state === 'running')

@@ -36,7 +36,7 @@ const pod = (container: object, more: object = {}): Pod => ({
   status: { phase: 'Pending' },
 })
 
-/** One machine with an API server that says yes to everything and remembers the last status. */
+/** A single machine with a fake API server that accepts every request and records the last status. */
 function lone(objects: Readonly<Record<string, object>> = {}) {
   const made = newMachine({ name: 'node-1', address: '172.18.0.3' }, draw)
   let slice: Machine = {

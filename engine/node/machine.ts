@@ -1,6 +1,6 @@
 /**
- * A machine as a component: a fact happens to it, and out come the machine as it is then and what it wants of the API
- * server and of time. One table says which fact goes where.
+ * The reducer of a machine, and the kubelet's sync loop. It dispatches each fact to its handler and returns the new
+ * state and the effects: API requests, Events and timers.
  *
  * Upstream: pkg/kubelet/kubelet.go (syncLoop)
  */
@@ -91,7 +91,7 @@ const ON_POD: OnPod = {
     onProbeAnswered(turn, record, container, probe, askedAt, answer),
 }
 
-/** Facts of the runtime happen whether or not a kubelet looks. */
+/** Facts that the container runtime handles even while the kubelet is down. */
 const OF_RUNTIME: ReadonlySet<string> = new Set([
   'process/woke',
   'process/killed',
@@ -100,7 +100,7 @@ const OF_RUNTIME: ReadonlySet<string> = new Set([
   'session/closed',
 ])
 
-/** Whether there is a kubelet, and a runtime that answers it. */
+/** Whether both the kubelet and the container runtime are up. */
 const isWatching = ({ machine }: Turn): boolean => machine.kubelet.running && machine.runtimeUp
 
 function onPodFact(turn: Turn, fact: PodFact): void {
@@ -125,7 +125,7 @@ function onDelivered(turn: Turn, { changes }: Extract<ClientFact, { type: 'chang
   }
 }
 
-/** An answer is about the Node, or about the pod whose uid the question was tagged with. */
+/** Routes an API response by its tag: a Pod's UID, the Node's creation, or a mirror Pod. */
 function onResponse(turn: Turn, fact: Extract<ClientFact, { type: 'response/arrived' }>): void {
   const record = recordOf(turn, fact.tag)
   if (record) keepRecord(turn, statusAnswered(turn, record, fact))

@@ -1,9 +1,9 @@
 /**
- * What a Node says about its machine: how much it has and may give away, how it is, what runs on it, which images it
- * holds. The kubelet is its only author.
+ * Builds the NodeStatus: capacity, allocatable, conditions, addresses, node info and images. The CSI disk driver
+ * maintains volumesInUse.
  *
  * Upstream: pkg/kubelet/nodestatus/setters.go
- * Left out: pressure for want of memory, disk or process ids (always sufficient), huge pages, volumes in use.
+ * Left out: memory, disk and PID pressure (always false), huge pages.
  */
 
 import { cpuQuantity } from '../api/quantity-units.ts'
@@ -18,7 +18,7 @@ import type { Machine } from './slice.ts'
 export type NodeStatus = NonNullable<Node['status']>
 type NodeCondition = NonNullable<NodeStatus['conditions']>[number]
 
-/** What the machine keeps for itself: a tenth of its disk, and a hundred mebibytes to evict pods in time. */
+/** The hard eviction threshold for memory, which is subtracted from allocatable. For disk it is 10%. */
 const KEPT_MEMORY = 100 * 1024 ** 2
 
 const KIB = 1024
@@ -84,7 +84,7 @@ export function nodeConditions(machine: Machine, now: Millis): readonly NodeCond
 
 const handler = (name: string) => ({ name, features: { recursiveReadOnlyMounts: true, userNamespaces: false } })
 
-/** What all machines can do is one object for all of them. */
+/** Shared by all Nodes. */
 const ABILITIES = {
   runtimeHandlers: [handler(''), handler('runc')],
   features: { supplementalGroupsPolicy: true },
@@ -96,7 +96,7 @@ const ABILITIES = {
   ],
 }
 
-/** In a cloud the provider knows better, and is asked. */
+/** With an external cloud provider, the cloud controller manager sets the IP address. */
 const ownAddress = ({ taints, identity: { address } }: Machine) =>
   taints.some(({ key }) => key === UNINITIALIZED) ? [] : [{ type: 'InternalIP', address }]
 
@@ -105,7 +105,7 @@ const listing = remembered(({ repository, digest, names, sizeBytes }: ImageOnDis
   sizeBytes,
 }))
 
-/** What may be another whenever the kubelet speaks, beside how the machine is. */
+/** The status fields, other than conditions, that can change between updates. */
 export const changingStatus = ({ identity, kubelet, images, labels }: Machine): NodeStatus => ({
   nodeInfo: {
     machineID: identity.machineId,

@@ -1,9 +1,8 @@
 /**
- * How a machine becomes a Node: its kubelet comes up, makes itself known, is given a range of addresses, sets up the network with
- * it and reports that it is ready. Afterwards it speaks only when something has changed.
+ * Kubelet startup and Node registration. The kubelet creates its Node and Lease, starts the Pod network once it has a
+ * Pod CIDR, and reports Ready. After that it updates the status only on changes.
  *
  * Upstream: pkg/kubelet/kubelet_node_status.go, flannel-io/flannel
- * Left out: certificates for kubelets, CSINode.
  */
 
 import type { Draft, KubeObject } from '../api/object.ts'
@@ -34,7 +33,7 @@ const withKubelet = (turn: Turn, change: Partial<Kubelet>): void => {
   turn.machine = { ...turn.machine, kubelet: { ...turn.machine.kubelet, ...change } }
 }
 
-/** Events about a Node name it by its name, even where a uid belongs. */
+/** As upstream, Node Events use the Node's name as its UID. */
 const nodeReference = ({ machine }: Turn): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Node',
@@ -105,7 +104,7 @@ function nodeBody(turn: Turn): Draft {
   }
 }
 
-/** A kubelet that comes back finds what it had: workers begin anew, and pods that went meanwhile are ended. */
+/** Resumes after a kubelet restart: resets the pod workers, and terminates Pods that were deleted in the meantime. */
 export function takeUpPods(turn: Turn): void {
   // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
   if (turn.machine.pulls.length > 0) turn.machine = { ...turn.machine, pulls: [] }
@@ -132,7 +131,7 @@ function takeUp(turn: Turn, record: PodRecord, pod: Pod | undefined): void {
     return
   }
   const ending = !pod || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)
-  // It has given its place back already.
+  // A terminated Pod has already released its resources.
   const hasStopped = record.worker.phase === 'terminated'
   const fresh: PodRecord = {
     ...(pod ? withDelivered(turn, record, pod) : record),
@@ -149,7 +148,7 @@ function takeUp(turn: Turn, record: PodRecord, pod: Pod | undefined): void {
   keepRecord(turn, wake(turn, pod ? withStoredReadiness(fresh, pod) : fresh))
 }
 
-/** A kubelet that has just begun knows an address only from a sandbox that is still there. */
+/** After a restart, the Pod IP is known only if the sandbox still exists. */
 function withoutAddress({ podIP: _, ...status }: PodStatus): PodStatus {
   return status
 }
@@ -157,8 +156,8 @@ function withoutAddress({ podIP: _, ...status }: PodStatus): PodStatus {
 const LEASE_NAMESPACE = 'kube-node-lease'
 
 /**
- * A Lease that is being renewed is stored without the time of its renewal: that would be a write every ten seconds. Whoever stops
- * renewing writes when it last did; whoever begins again takes it away.
+ * Sets or clears the Lease's renewTime. A Lease that is being renewed is stored without it, to avoid a write every ten
+ * seconds; it is set when renewal stops.
  */
 export const leasePatch = (name: string, renewedAt: Millis | undefined): Ask => ({
   verb: 'patch',
@@ -184,7 +183,7 @@ function createLease(turn: Turn, node: KubeObject): void {
   })
 }
 
-/** What the answer to the Node's creation is tagged with. */
+/** The tag of the request that creates the Node. */
 export const NODE_CREATED = 'node create'
 
 export function nodeAnswered(turn: Turn, { object, status }: Extract<ClientFact, { type: 'response/arrived' }>): void {
@@ -201,7 +200,7 @@ export function nodeAnswered(turn: Turn, { object, status }: Extract<ClientFact,
   }
 }
 
-/** A Node that remembers another boot has been rebooted. */
+/** Records a Rebooted Event if the Node has a different boot ID. */
 function tellBoot(turn: Turn): void {
   const { name, identity } = turn.machine
   const known = turn.at.view.get<Node>('nodes', name)?.status?.nodeInfo?.bootID
@@ -210,7 +209,7 @@ function tellBoot(turn: Turn): void {
   recordEvent(turn, nodeReference(turn), 'Warning', 'Rebooted', message)
 }
 
-/** The range of addresses arrives with the Node; flannel takes it, and the machine is ready. */
+/** Handles a Node update. Once the Pod CIDR is assigned, Flannel starts and the Node becomes Ready. */
 export function onNodeChange(turn: Turn, { after: node }: Change): void {
   if (!node) return
   withNodeUid(turn, node)
@@ -238,7 +237,7 @@ function withNodeUid(turn: Turn, { metadata }: KubeObject): void {
   if (turn.machine.manifests) readManifests(turn)
 }
 
-/** What a patch of its status makes of a Node that is still as it is known. */
+/** Precomputes the result of a status patch, valid if the Node is unchanged. */
 function foreseenOf({ metadata, status = {} }: Node, told: NodeStatus): Foreseen {
   const [old, now] = [status.conditions ?? [], told.conditions ?? []]
   const kept = old.map((known) => now.find(({ type }) => type === known.type) ?? known)
@@ -246,11 +245,11 @@ function foreseenOf({ metadata, status = {} }: Node, told: NodeStatus): Foreseen
   return { uid: metadata.uid, of: status, status: { ...status, ...told, conditions } }
 }
 
-/** How the machine is now, what it is and which images it has. */
+/** Patches the Node's conditions, node info and images. */
 export function tellNode(turn: Turn): void {
   const node = turn.at.view.get<Node>('nodes', turn.machine.name)
   const known = node?.status?.conditions ?? []
-  // What was so before has been so since then, whichever kubelet said it.
+  // An unchanged condition keeps its transition time, even across kubelet restarts.
   const conditions = nodeConditions(turn.machine, turn.at.now).map((made) => {
     const before = known.find(({ type, status }) => type === made.type && status === made.status)
     return before ? { ...made, lastTransitionTime: before.lastTransitionTime! } : made
@@ -264,10 +263,10 @@ export function tellNode(turn: Turn): void {
   say(turn, reason, `Node ${turn.machine.name} status is now: ${reason}`)
 }
 
-/** The kubelet looks at its Node's status every ten seconds. */
+/** The kubelet's nodeStatusUpdateFrequency. */
 const STATUS_PERIOD: Millis = seconds(10)
 
-/** Something that the Node tells has changed. */
+/** Schedules a Node status update at the next period. */
 export function nodeChanged(turn: Turn): void {
   const { kubelet } = turn.machine
   if (kubelet.statusDue || !kubelet.registered) return

@@ -1,4 +1,4 @@
-/** A request that has found its way to a pod of this machine: the server in it answers, and what that changes stays changed. */
+/** Serves an HTTP request that has reached a Pod on this machine, and counts it for CPU metrics. */
 
 import type { Order } from '../client/component.ts'
 import type { FetchFailure } from '../images/program.ts'
@@ -23,7 +23,7 @@ function oneMore(answered: Answered | undefined, now: Millis): Answered {
   return { since, now: 1, before: answered?.since === since - PERIOD ? answered.now : 0, all }
 }
 
-/** Asks whoever serves this port in the pod, who will have been busy with it. */
+/** Delivers a request to the process on the port and updates its request counts. */
 function askAndCount(turn: Turn, record: PodRecord, port: number, request: HttpRequest): HttpResponse | FetchFailure {
   const { record: after, answer } = askPod(turn, record, port, request)
   const server = listenerOn(after, port)
@@ -47,7 +47,7 @@ export function serveRequest(machine: Machine, pod: string, port: number, reques
   return { machine: turn.machine, orders: turn.orders, answer }
 }
 
-/** A request has come to a pod of a machine in the middle of its turn. */
+/** Serves a request to a Pod on the machine that is currently handling a fact. */
 export function askDuringTurn(
   turn: Turn,
   uid: string,

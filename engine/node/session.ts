@@ -1,8 +1,8 @@
 /**
- * `kubectl exec`: a process in a running container whose input and output belong to a person. It is opened, typed at, looked at and
- * closed; while it waits it is plain data like every other process.
+ * `kubectl exec` and `kubectl attach` sessions: opening, writing to stdin, reading output and closing. A session is an
+ * ordinary process in the container.
  *
- * Left out: resizing the terminal.
+ * Left out: terminal resizing.
  */
 import type { MachineFact } from './fact.ts'
 import { containerNamed } from './kubelet/container-kind.ts'
@@ -29,7 +29,7 @@ export const openSession = (
   ...(atTerminal && { terminal: true }),
 })
 
-/** For the first process of a container, as `kubectl attach` has it. */
+/** Writes to the stdin of a container's main process, as `kubectl attach` does. */
 export const typeIntoContainer = (pod: string, container: string, text: string): MachineFact => ({
   type: 'container/typed',
   pod,
@@ -55,13 +55,13 @@ export interface SessionState {
 
 const processId = (session: string): string => `session ${session}`
 
-/** A terminal shows both streams as one. */
+/** A TTY merges stdout and stderr. */
 const saidBy = ({ output }: Process, isAtTerminal: boolean): Pick<SessionState, 'stdout' | 'stderr'> =>
   isAtTerminal
     ? { stdout: textOf(output), stderr: '' }
     : { stdout: textOf(output, 'stdout'), stderr: textOf(output, 'stderr') }
 
-/** What a session has printed, and how it ended. A session whose container is gone ended with 137. */
+/** A session's output and exit code. The code is 137 if its container is gone. */
 export function sessionState(machine: Machine, pod: string, session: string): SessionState {
   const instance = processById(recordIn(machine, pod)?.processes ?? NO_PROCESSES, processId(session))
   if (!instance) return { stdout: '', stderr: '', code: 137 }
@@ -75,7 +75,7 @@ export const runningContainer = (machine: Machine, pod: string, container: strin
   return record && runningNamed(record, container)?.id
 }
 
-/** The same of a container's first process, which neither begins nor ends by being attached to. */
+/** The output and exit code of a container's main process. */
 export function containerState(machine: Machine, pod: string, id: string): SessionState {
   const record = recordIn(machine, pod)
   const instance = record && processById(record.processes, id)

@@ -1,11 +1,9 @@
 /**
- * One computer of the cluster: what it is, what it has, which images and pods are on it. "Machine" is the computer,
- * "Node" the API object that its kubelet keeps up to date. All of it is plain data; nothing here costs anything while
- * nothing happens.
+ * The state of one machine, as plain data. A Machine is the host; a Node is the API object that its kubelet maintains.
  *
- * Upstream: pkg/kubelet (the agent), containerd (the runtime).
- * Left out: swap, huge pages other than none, devices, CPU and memory managers other than `none`, Windows,
- * eviction for want of memory, disk or process ids, image garbage collection.
+ * Upstream: pkg/kubelet, containerd
+ * Left out: swap, allocation of huge pages, devices, CPU and memory manager policies other than `none`, Windows,
+ * node-pressure eviction, image garbage collection.
  */
 import type { Pod } from '../api/types.generated.ts'
 import { type Files, noFiles, withText } from '../images/file-tree.ts'
@@ -26,7 +24,7 @@ export interface MachineIdentity {
   readonly address: string
   readonly osImage: string
   readonly kernelVersion: string
-  /** Where the machine itself asks for names, and in which domain it lives. */
+  /** The host's DNS server and search domain. */
   readonly nameserver: string
   readonly searchDomain: string
 }
@@ -40,17 +38,17 @@ export interface Capacity {
   readonly extended?: Readonly<Record<string, string>>
 }
 
-/** One image is fetched at a time; the others wait in line. */
+/** A queued image pull. Pulls are serialized. */
 export interface Pull {
   readonly image: string
   readonly pod: string
   readonly container: string
   readonly askedAt: Millis
-  /** Null while others are before it. */
+  /** Null while waiting in the queue. */
   readonly startedAt: Millis | null
 }
 
-/** The id under which `Machine.host` is found. */
+/** The pseudo Pod UID of `Machine.host`. */
 export const HOST = 'host'
 
 export interface Machine {
@@ -60,30 +58,30 @@ export interface Machine {
   readonly labels: Readonly<Record<string, string>>
   readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[]
   readonly kubelet: Kubelet
-  /** Whether the container runtime answers. */
+  /** Whether the kubelet can reach the container runtime. */
   readonly runtimeUp: boolean
   /** By digest. */
   readonly images: Sorted<ImageOnDisk>
   readonly pulls: readonly Pull[]
-  /** Images that this machine's registries hold beyond the public ones. */
+  /** Images available to this machine in addition to the public ones. */
   readonly mirror: readonly RegistryImage[]
   /** Set by the fact `images/configured`, and the same on all machines. A machine that is added later copies it. */
   readonly imageSettings?: ImageSettings
   /** By uid; see `recordIn`. */
   readonly pods: Sorted<KeptPod>
-  /** What the pods on it have asked for, kept as they come and go. */
+  /** The total requests of the admitted Pods. */
   readonly held: Held
-  /** Pods that asked for more than there was room for. */
+  /** The UIDs of Pods with a deferred resize. */
   readonly waitingForRoom: readonly string[]
-  /** The machine's own files, as hostPath volumes show them. */
+  /** The host filesystem. */
   readonly files: Files
-  /** Who has logged in, and what they run: a pod in all but name, which has everything of the machine. */
+  /** Login sessions on the host, modeled as a privileged pseudo Pod. */
   readonly host?: PodRecord
-  /** What an administrator did to its services; absent where nobody ever did anything. */
+  /** The systemd state. Absent until a service or host configuration is changed. */
   readonly services?: Services
-  /** It began without a cluster: a kubelet is installed, and nobody had told it anything. */
+  /** The machine started without a cluster: the kubelet is installed but not configured. */
   readonly bare?: true
-  /** The pods that its kubelet found in files; absent where nobody ever put one there. */
+  /** The static Pods. Absent if the machine never had a manifest. */
   readonly manifests?: readonly Pod[]
   readonly network: MachineNetwork
   /**
@@ -93,7 +91,7 @@ export interface Machine {
   readonly isStandIn?: true
 }
 
-/** Whole numbers: thousandths of a CPU, bytes, pods. */
+/** Requested resources, as integers. */
 export interface Held {
   readonly milliCpu: number
   readonly memoryBytes: number
@@ -104,16 +102,16 @@ export interface Held {
 export interface Kubelet {
   readonly running: boolean
   readonly startedAt: Millis
-  /** When it stopped, for a lease that is no longer renewed. */
+  /** When it stopped, which is when Lease renewal ended. */
   readonly stoppedAt: Millis | null
   readonly registered: boolean
-  /** Since when it is ready. */
+  /** When it became Ready. */
   readonly readyAt: Millis | null
-  /** Why it is not ready although its machine was set up, and since when. */
+  /** Why and since when a configured node is NotReady. */
   readonly trouble?: { readonly since: Millis; readonly message: string } | null
-  /** A look at the Node's status is on the agenda. */
+  /** Whether a Node status update is scheduled. */
   readonly statusDue: boolean
-  /** Where it is not the latest: it stays what it was when it was started. */
+  /** The version that was installed when it started. Defaults to the latest. */
   readonly version?: string
   /** Uid of the Node, once known. */
   readonly nodeUid: string | null
@@ -129,7 +127,7 @@ export interface MachineSpecification {
   readonly labels?: Readonly<Record<string, string>>
   readonly taints?: Machine['taints']
   readonly mirror?: readonly RegistryImage[]
-  /** Texts of files that it has from the start, by path: `/etc/kubernetes/manifests/web.yaml`. */
+  /** Initial file contents by path, such as `/etc/kubernetes/manifests/web.yaml`. */
   readonly files?: Readonly<Record<string, string>>
   readonly bare?: true
   readonly extendedResources?: Capacity['extended']
@@ -138,21 +136,21 @@ export interface MachineSpecification {
 
 const GIB = 1024 ** 3
 
-/** Joined at once, for a text that grows keeps every piece. */
+/** Uses join, because repeated concatenation would retain every piece in a V8 rope. */
 const hex = (draw: Draw, digits: number, ...purpose: readonly (string | number)[]): string =>
   Array.from({ length: digits }, (_, i) => Math.floor(draw('hex', i, ...purpose) * 16).toString(16)).join('')
 
 const uuid = (text: string): string =>
   [text.slice(0, 8), text.slice(8, 12), text.slice(12, 16), text.slice(16, 20), text.slice(20, 32)].join('-')
 
-/** Each boot has an id of its own; the next follows from the last. */
+/** Derives a new boot ID from the previous one. */
 export const bootIdOf = (draw: Draw, name: string, ...last: readonly string[]): string =>
   uuid(hex(draw, 32, 'boot', name, ...last))
 
 /** All machines run the same kernel. */
 export const KERNEL_VERSION = '6.12.48+deb12-amd64'
 
-/** A machine with its power on and its kubelet about to start: put `kubelet/started` on the agenda. */
+/** Creates a powered-on machine. The caller must schedule `kubelet/started`. */
 export const newMachine = (specification: MachineSpecification, draw: Draw): Machine => ({
   name: specification.name,
   identity: {
@@ -196,5 +194,5 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
   ...(specification.isStandIn && { isStandIn: true }),
 })
 
-/** Kubelets of different machines list at different moments of the second. */
+/** The offset of a kubelet's PLEG relist within each second. */
 export const relistPhase = (name: string, draw: Draw): Millis => Math.floor(draw('relist', name) * 1000)

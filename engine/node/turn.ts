@@ -1,6 +1,6 @@
 /**
- * One fact being handled: the machine as it becomes, the time, and the orders given so far. A turn lives inside one call of the
- * component and is never kept.
+ * The mutable context for handling one fact on a machine: its state, the time, and the effects so far. It lives for one
+ * call of the reducer and is never stored.
  */
 import type { KubeObject } from '../api/object.ts'
 import type { AtClient, Order } from '../client/component.ts'
@@ -20,36 +20,36 @@ import type { Protocol, Tables } from './network/rule.ts'
 import type { Proxying } from './proxy/choice.ts'
 import { HOST, type Machine, relistPhase } from './slice.ts'
 
-/** A call outward: how a process asks a host that is not its own pod. Whoever runs the cluster may lend it. */
+/** Sends a request from a process to another host. The cluster provides the implementation. */
 export type Dial = (
   from: { readonly machine: string; readonly pod: string },
   host: string,
   port: number,
   request: HttpRequest,
-  /** The turn that asks, so that a request may come back to a machine whose turn it is. */
+  /** The caller's context, so that a request can loop back to the same machine. */
   asking: Turn,
 ) => HttpResponse | FetchFailure
 
-/** A question to a name server, from a pod; undefined when nobody answers. */
+/** Sends a DNS query from a Pod. Returns undefined if no server responds. */
 export type Resolve = (
   from: { readonly machine: string; readonly pod: string },
   nameserver: string,
   query: Query,
 ) => Answer | undefined
 
-/** What `ping` and `traceroute` hear. */
+/** Sends a `ping` or `traceroute` probe. */
 export type AskEcho = (
   from: { readonly machine: string; readonly pod: string },
   host: string,
   protocol: Protocol,
 ) => Echo | FetchFailure
 
-/** What the kernel of a machine holds. */
+/** The netfilter state of a machine. */
 export interface KernelRules {
-  /** Of iptables. */
+  /** The iptables tables. */
   readonly tables: Tables
   readonly proxy: Proxying
-  /** Addresses of Pods there that a network policy selects; undefined where nothing enforces policies. */
+  /** The IPs of local Pods that a NetworkPolicy selects. Undefined if policies are not enforced. */
   readonly policed: readonly string[] | undefined
 }
 
@@ -59,17 +59,17 @@ export interface Outside {
   readonly connect: (from: Parameters<Dial>[0], host: string, port: number) => FetchFailure | undefined
   readonly resolve: Resolve
   readonly echo: AskEcho
-  /** What a program has seen that watches the API server. */
+  /** The cluster state, for programs that watch the API server. */
   readonly look: () => View
   readonly rules: (machine: string) => KernelRules
-  /** What a part of the control plane answers that runs on a machine. */
+  /** Sends a request to a control plane component on a machine. */
   readonly component: (machine: string, component: 'etcd' | 'kube-apiserver', request: HttpRequest) => HttpResponse
-  /** The files of the other machine that had this one last. */
+  /** The files of the other machine that most recently had this path. */
   readonly filesElsewhere: (machine: string, path: string) => Files
 }
 
 export interface AtMachine extends AtClient {
-  /** The network beyond the machine. Most turns do without it. */
+  /** The network outside the machine. Lazy, because most facts do not need it. */
   readonly outside?: () => Outside
 }
 
@@ -112,7 +112,7 @@ export const after = (turn: Turn, delay: Millis, fact: MachineFact): void =>
 export const at = (turn: Turn, due: Millis, fact: MachineFact): void =>
   after(turn, Math.max(0, due - turn.at.now), fact)
 
-/** `filling`: what `%s` in the message stands for. */
+/** Records an Event. `argument` replaces `%s` in the message. */
 export const record = (
   turn: Turn,
   about: KubeObject,
@@ -130,16 +130,16 @@ export const record = (
 
 const RELIST_PERIOD: Millis = 1000
 
-/** When the kubelet lists the runtime's pods next, after now. */
+/** The time of the next PLEG relist. */
 export function nextRelist(turn: Turn): Millis {
   const phase = relistPhase(turn.machine.name, turn.at.draw)
   return Math.floor((turn.at.now - phase) / RELIST_PERIOD + 1) * RELIST_PERIOD + phase
 }
 
-/** When it last did. */
+/** The time of the last PLEG relist. */
 export const lastRelist = (turn: Turn): Millis => nextRelist(turn) - RELIST_PERIOD
 
-/** A duration around `middle`: it takes a little longer or shorter each time, and ends with a grain of time. */
+/** A duration within 25% of `middle`, rounded up so that it ends on the cluster's time quantum. */
 export function around({ at }: Turn, middle: Millis, ...purpose: readonly (string | number)[]): Millis {
   const end = at.now + Math.round(middle * (0.75 + 0.5 * at.draw('latency', ...purpose)))
   const grain = grainOf(at.view.version?.('nodes').size ?? 0)

@@ -1,4 +1,4 @@
-/** Who has a say beside the plugins, where a configuration names them: extenders, and the Pod before that was just like this one. */
+/** Hooks through which a configured scheduler adds extenders and opportunistic batching to the scheduling cycle. */
 import type { AtClient } from '../client/component.ts'
 import type { Outcome, Situation } from './attempt.ts'
 import type { Incoming } from './incoming.ts'
@@ -9,9 +9,9 @@ export interface Failed {
 }
 
 export interface Advice {
-  /** Stands in the place of an attempt in which nobody else is asked. */
+  /** Replaces the default `schedulePod`. */
   readonly attempt: (situation: Situation, incoming: Incoming) => Outcome
-  /** The candidates that are left when others may have to leave for the Pod. */
+  /** Lets extenders filter the preemption candidates. */
   readonly spare: (
     situation: Situation,
     incoming: Incoming,

@@ -1,5 +1,5 @@
 /**
- * Terms about other Pods: which Pods a term means, from whose point of view.
+ * Matches Pod affinity and anti-affinity terms against Pods and namespaces.
  *
  * Upstream: staging/src/k8s.io/kube-scheduler/framework/types.go (AffinityTerm), interpodaffinity/plugin.go
  */
@@ -26,10 +26,9 @@ export const namespaceLabels = (view: View, namespace: string): Labels =>
 
 const isEverything = (selector: LabelSelector): boolean => selectorOf(selector)?.length === 0
 
-/** A Pod as terms see it. */
 export type Seen = Pick<Looks, 'namespace' | 'labels'>
 
-/** Whether a term of a Pod in namespace `home` is about namespace `namespace`, whose labels are given. */
+/** A term without `namespaces` or `namespaceSelector` applies only to the namespace of the Pod that declares it. */
 function meansNamespace(term: PodAffinityTerm, home: string, namespace: string, labels: Labels): boolean {
   const { namespaces, namespaceSelector } = term
   if (!namespaces?.length && !namespaceSelector) return namespace === home
@@ -39,6 +38,5 @@ function meansNamespace(term: PodAffinityTerm, home: string, namespace: string, 
   )
 }
 
-/** Whether a term of a Pod in namespace `home` means the Pod that is seen. */
 export const means = (term: PodAffinityTerm, home: string, seen: Seen, labelsOfItsNamespace: Labels): boolean =>
   matchesSelector(term.labelSelector, seen.labels) && meansNamespace(term, home, seen.namespace, labelsOfItsNamespace)

@@ -1,6 +1,6 @@
 /**
- * Pods come in crowds of equals. Those of one template share the very objects of which their specs are made, so what was worked out for
- * one of them holds for the next, as long as everything that a placement may depend on is the same object.
+ * Pod equivalence classes. Pods from one template share their spec objects, so a value computed for one Pod can be
+ * reused for the next if every field that affects scheduling is reference-equal.
  */
 import { forgetful } from '../std/remembered.ts'
 import type { Container, Pod, PodSpec } from './objects.ts'
@@ -31,13 +31,13 @@ const wantTheSame = (one: PodSpec, other: PodSpec): boolean =>
     sameContainers(one.containers, other.containers) &&
     sameContainers(one.initContainers, other.initContainers))
 
-/** Whether two Pods with the same labels differ in nothing that the scheduler reads, but for their names and their nodes. */
+/** Whether two Pods with the same labels are equal in every field that the scheduler reads, except name and node. */
 const isAlike = (one: Pod, other: Pod): boolean =>
   one.metadata.namespace === other.metadata.namespace &&
   one.metadata.deletionTimestamp === other.metadata.deletionTimestamp &&
   wantTheSame(one.spec, other.spec)
 
-/** What was found out about Pods that are alike, and the first of them: it has its spec in common with those that wait. */
+/** Cached results for equivalent Pods. `pod` is the first member, which shares its spec with the other pending Pods. */
 interface Family {
   readonly pod: Pod
   readonly answers: unknown[]
@@ -54,10 +54,10 @@ function findFamily(pod: Pod): Family {
   return fresh
 }
 
-/** Much is asked about a Pod before the next one comes. */
+/** One-entry cache: a scheduling cycle looks up the same Pod many times. */
 let last: { readonly pod: Pod; readonly family: Family } | undefined
 
-/** The very same object for Pods that are alike, as long as no others with the same labels come between. */
+/** Returns the same object for equivalent Pods, until a different Pod with the same labels replaces the entry. */
 export function familyOf(pod: Pod): Family {
   if (last?.pod !== pod) last = { pod, family: findFamily(pod) }
   return last.family
@@ -65,7 +65,7 @@ export function familyOf(pod: Pod): Family {
 
 let questions = 0
 
-/** Remembers what was made of a Pod for the next one like it. Answers must not depend on names, nodes or statuses. */
+/** Memoizes `compute` per equivalence class. The result must not depend on the Pod's name, node or status. */
 export function rememberedForAlike<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answer {
   const question = questions++
   return (pod) => {

@@ -1,6 +1,6 @@
 /**
- * Amounts of resources as whole numbers, because that is what the scheduler adds and compares: thousandths of a CPU,
- * bytes, pieces. Quantities are written by people in a dozen ways; each spelling is read once.
+ * Resource quantities as integers (millicores, bytes, counts), which the scheduler adds and compares. Each distinct
+ * quantity string is parsed once.
  *
  * Upstream: pkg/scheduler/framework/types.go (Resource), staging/src/k8s.io/apimachinery/pkg/api/resource
  */
@@ -9,13 +9,13 @@ import { rememberedByText } from '../std/remembered.ts'
 import type { Quantities } from './objects.ts'
 
 export interface Amounts {
-  /** Thousandths of a CPU. */
+  /** Millicores. */
   readonly cpu: number
   /** Bytes. */
   readonly memory: number
   /** Bytes. */
   readonly ephemeralStorage: number
-  /** Everything else: extended resources, huge pages. */
+  /** Scalar resources: extended resources and huge pages. */
   readonly others: Readonly<Record<string, number>>
 }
 
@@ -69,7 +69,7 @@ export const addAmounts = (a: Amounts, b: Amounts, sign: 1 | -1 = 1): Amounts =>
   others: addOthers(a.others, b.others, sign),
 })
 
-/** How much there is of a resource that is named as in the API. */
+/** Looks up a resource by its API name. */
 export function amountOf(amounts: Amounts, resource: string): number {
   if (resource === 'cpu') return amounts.cpu
   if (resource === 'memory') return amounts.memory

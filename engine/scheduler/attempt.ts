@@ -1,6 +1,6 @@
 /**
- * One attempt to place one Pod, from the first question to a node or to a list of reasons why not. It changes nothing:
- * it says what it found.
+ * Runs filtering and scoring for one Pod, and returns either the selected node or the reason each node was rejected. It
+ * has no side effects.
  *
  * Upstream: pkg/scheduler/schedule_one.go (schedulePod)
  */
@@ -19,22 +19,22 @@ import type { Profile } from './profile.ts'
 import { rememberingJudge } from './remembering.ts'
 import { chooseBest, type Found, findFeasible, namedSlots, nodesToFind } from './search.ts'
 
-/** What an attempt needs to know beside the Pod. */
+/** The inputs of a scheduling cycle other than the Pod. */
 export interface Situation extends Surroundings {
   readonly profile: Profile
   readonly snapshot: Snapshot
   readonly nominations: Nominations
-  /** Where in the order of nodes the search begins. */
+  /** Index in the node order at which the search starts (upstream's nextStartNodeIndex). */
   readonly start: number
 }
 
-/** Remembering what was found out before, or asking everything anew (plainly.ts): the result is the same. */
+/** The cached or the uncached reference implementation. Both give the same result. */
 export interface Way {
   readonly suppose: Supposing
   readonly cluster: (situation: Situation) => Cluster
-  /** A Verdict if the Pod is refused before any node was looked at. */
+  /** Returns a status if a PreFilter plugin rejects the Pod. */
   readonly judge: (profile: Profile, incoming: Incoming, cluster: Cluster) => Judge | Verdict
-  /** How a Pod like this one found its node, if another would find his in the same way. */
+  /** The cached node selector of an equivalent Pod, if it is still valid. */
   readonly precedent?: (situation: Situation, incoming: Incoming) => Judge['pick']
 }
 
@@ -58,20 +58,20 @@ export interface Fit {
   readonly node: string
   readonly slot: number
   readonly start: number
-  /** Among which nodes it was chosen, if that was written down. */
+  /** The feasible nodes. The fast path does not record them. */
   readonly found?: Found
 }
 
 export interface Unfit {
   readonly fits: false
   readonly start: number
-  /** By slot. */
+  /** Filter results by node slot. */
   readonly verdicts: ReadonlyMap<number, Verdict>
-  /** What holds for the nodes that were not looked at. */
+  /** The status of nodes that were not evaluated. */
   readonly absent?: Verdict
-  /** The Pod was refused before any node was looked at. */
+  /** Set if a PreFilter plugin rejected the Pod. */
   readonly beforehand?: Verdict
-  /** Something went wrong, whatever was found out about other nodes. */
+  /** A plugin error, which fails the cycle regardless of other nodes. */
   readonly error?: string
   readonly refusedBy: readonly string[]
 }
@@ -89,7 +89,7 @@ export const refusedBeforehand = (start: number, verdict: Verdict): Unfit => ({
   refusedBy: [verdict.plugin],
 })
 
-/** The plugin that named the only nodes which come into question has refused all others. */
+/** The status of nodes that a plugin's PreFilterResult excluded. */
 export function refusalOfOthers({ filters }: Profile, incoming: Incoming): Verdict | undefined {
   const naming = filters.filter(({ only }) => only?.(incoming) !== undefined).map(({ name }) => name)
   const [plugin] = naming
@@ -110,7 +110,7 @@ export function explain(
   return { fits: false, start, verdicts, ...(others && { absent: others }), refusedBy: [...plugins].sort() }
 }
 
-/** A Pod with a nomination looks at that node alone first. */
+/** A Pod with a nominated node is evaluated against that node first. */
 function atNominatedNode(cluster: Cluster, incoming: Incoming, verdict: Judge['verdict']): Found | undefined {
   const nominated = incoming.pod.status?.nominatedNodeName
   const slot = nominated ? getSorted(cluster.snapshot.slots, nominated) : undefined
@@ -121,7 +121,7 @@ function atNominatedNode(cluster: Cluster, incoming: Incoming, verdict: Judge['v
 export const enoughOf = ({ profile }: Situation, candidates: Int32Array): number =>
   profile.scorers.length > 0 ? nodesToFind(profile.percentageOfNodesToScore, candidates.length) : 1
 
-/** The quick way, which is open if no room is promised to anybody. */
+/** Fast path, valid only while no Pod is nominated. */
 function pickNode(situation: Situation, pick: Judge['pick'], cluster: Cluster): Fit | undefined {
   const { start } = situation
   const { order, places } = cluster

@@ -8,7 +8,7 @@ test('ties are broken by heap order', () => {
   expect(best([469, 469, 471, 471, 471])).toBe(3)
 })
 
-/** What upstream does: a real heap, of which only the top is looked at. */
+/** Reference implementation: builds a real heap, as upstream does, and returns its root. */
 function topOfHeap(scores: readonly number[]): number {
   const heap = scores.map((_, index) => index)
   const score = (place: number) => scores[heap[place]!] ?? Number.NEGATIVE_INFINITY

@@ -1,12 +1,12 @@
 /**
- * Which of several equally good nodes is taken. Not a random one: upstream makes the nodes, in the order in which they were found, into a
- * heap with the best on top, and takes what is on top. A child rises only past a parent that is worse, the left one of two equals; so of
- * the best it is the one that comes first when the heap is walked from the top: a parent before its children, left before right.
+ * Selects the highest-scoring node. Ties are not broken at random: upstream heapifies the feasible nodes and takes the
+ * root. A child moves up only past a strictly lower parent, and the left child wins a tie, so the winner is the first
+ * top-scoring node in a pre-order traversal of the heap.
  *
  * Upstream: pkg/scheduler/schedule_one.go (prioritizeNodes, selectHost)
  */
 
-/** When each place of a heap is passed on that walk. Which of two places comes first does not depend on the size of the heap. */
+/** The pre-order rank of each heap position. The relative order of two positions does not depend on the heap size. */
 let passed = walk(1023)
 
 function walk(size: number): Int32Array {
@@ -22,13 +22,13 @@ function walk(size: number): Int32Array {
   return order
 }
 
-/** The turn of each of so many places, and maybe of more: of equals the one whose turn comes first is on top. */
+/** Returns the ranks of at least `count` positions. The lowest rank wins a tie. */
 export function turnsOf(count: number): Int32Array {
   if (passed.length < count) passed = walk(2 * count + 1)
   return passed
 }
 
-/** The index of the score that ends on top. */
+/** Returns the index of the winning score. */
 export function best(scores: ArrayLike<number>, count: number = scores.length): number {
   const turns = turnsOf(count)
   let top = 0

@@ -1,9 +1,10 @@
 /**
- * The scheduler's configuration file, as far as it is followed here. An empty one means all defaults.
+ * The supported subset of KubeSchedulerConfiguration. An empty configuration selects all defaults.
  *
  * Upstream: staging/src/k8s.io/kube-scheduler/config/v1/types.go
- * Left out: parallelism (one node is looked at after the other), settings of plugins that are not modelled, enabling and disabling at points
- * other than multiPoint, filter, score and postFilter. `unsupported` names what is asked for in vain.
+ * Left out: parallelism (nodes are evaluated sequentially), arguments of some plugins, and enabling or disabling
+ * plugins at extension points other than multiPoint, filter, score and postFilter. `unsupported` reports the ignored
+ * settings.
  */
 export interface PluginChoice {
   readonly name: string
@@ -22,7 +23,7 @@ export interface ProfileConfiguration {
   readonly pluginConfig?: readonly { readonly name: string; readonly args?: Readonly<Record<string, unknown>> }[]
 }
 
-/** A web server that has a say in where Pods go. For what it has no verb it is not asked. */
+/** A scheduler extender: an HTTP webhook. It is called only for the verbs that are set. */
 export interface Extender {
   readonly urlPrefix: string
   readonly filterVerb?: string
@@ -31,11 +32,11 @@ export interface Extender {
   readonly bindVerb?: string
   readonly weight?: number
   readonly httpTimeout?: string
-  /** It knows the nodes itself, and is told their names alone. */
+  /** The extender caches nodes itself, so it receives only their names. */
   readonly nodeCacheCapable?: boolean
-  /** If there are any, it is asked about Pods alone that want one of them. */
+  /** If set, the extender is called only for Pods that request one of these resources. */
   readonly managedResources?: readonly { readonly name: string; readonly ignoredByScheduler?: boolean }[]
-  /** The scheduler can do without it. */
+  /** Scheduling continues if the extender fails. */
   readonly ignorable?: boolean
 }
 
@@ -58,7 +59,7 @@ const FOLLOWED_SETTINGS: ReadonlySet<string> = new Set([
   'PodTopologySpread',
 ])
 
-/** What a configuration asks for that is not modelled, in words. */
+/** Returns a message for each setting that is not modelled. */
 export const unsupported = ({ profiles = [] }: Configuration): readonly string[] =>
   profiles.flatMap(({ plugins = {}, pluginConfig = [] }) => [
     ...Object.keys(plugins)

@@ -1,6 +1,6 @@
 /**
- * One turn of the scheduler: a Pod is taken out of the queue and tried. Then it is bound, or others are asked to leave
- * for it, or it goes back to wait, and is told why.
+ * One scheduling cycle: pops a Pod from the queue and binds it, starts preemption for it, or requeues it with the
+ * failure in its status.
  *
  * Upstream: pkg/scheduler/schedule_one.go
  */
@@ -27,7 +27,7 @@ import { makeRoom } from './room.ts'
 import type { Scheduler } from './slice.ts'
 import { profileOf } from './waking.ts'
 
-/** It is bound at once, or when it has everything that it needs on its node. */
+/** Assumes the Pod and binds it, after reserving its volumes and devices if it has any. */
 function bound(slice: Scheduler, incoming: Incoming, { node, slot, start }: Fit, view: View): Step {
   const { key, pod } = incoming
   const nominations = slice.nominations.size > 0 ? deleteSorted(slice.nominations, key) : slice.nominations
@@ -38,8 +38,6 @@ function bound(slice: Scheduler, incoming: Incoming, { node, slot, start }: Fit,
   return reserved ?? [placed, [bind(pod, key, node)]]
 }
 
-// ---- it does not ----
-
 /** `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
 export function unfitText(nodes: number, { beforehand, verdicts, absent }: Unfit): string {
   if (beforehand) return noNodesText(nodes, beforehand.refusal.reasons.join(', '))
@@ -49,20 +47,20 @@ export function unfitText(nodes: number, { beforehand, verdicts, absent }: Unfit
   return noNodesText(nodes, tallyOfReasons(counts))
 }
 
-/** What became of making room: a place that is promised, nothing to report, or why not. */
+/** The result of PostFilter: a preemption candidate, or a message explaining why there is none. */
 interface Remedy {
   readonly candidate?: Candidate
   readonly says: string
-  /** The promise that the Pod had is void. */
+  /** Clear the Pod's nominated node. */
   readonly forgets?: boolean
   readonly orders?: Orders | undefined
 }
 
-/** PostFilter: each plugin that could make room says why it cannot. */
 function remedy(situation: Situation, incoming: Incoming, unfit: Unfit, at: AtScheduler): Remedy {
   const { postFilters } = situation.profile
   const { beforehand } = unfit
-  // A plugin that never saw the Pod finds none of its notes. The one for devices is the last, and has written them by then.
+  // If an earlier PreFilter plugin rejected the Pod, the PostFilter plugins find no cycle state. DynamicResources runs
+  // last, so the state exists if it rejected the Pod.
   if (beforehand && beforehand.plugin !== DYNAMIC_RESOURCES) return { says: postFilters.length > 0 ? 'not found' : '' }
   const { says, orders }: Remedy =
     situation.profile.claims && !beforehand ? giveBack(situation, incoming.pod, unfit) : { says: NOTHING_TO_DEALLOCATE }
@@ -128,7 +126,6 @@ function tryPod(slice: Scheduler, queued: QueuedPod, pod: Pod, at: AtScheduler):
     : miss(slice, queued, situation, incoming, outcome, at)
 }
 
-/** Takes the next Pod in line and tries it. */
 export function runCycle(slice: Scheduler, at: AtScheduler): Step {
   const taken = takePod(slice.queue)
   if (!taken) return [slice, []]

@@ -1,6 +1,5 @@
 /**
- * What happens in a cluster, as far as it can help a Pod that found no node. The names are those that upstream logs and
- * counts.
+ * Cluster events that can make an unschedulable Pod schedulable. The names match upstream's logs and metrics.
  *
  * Upstream: pkg/scheduler/framework/events.go, staging/src/k8s.io/kube-scheduler/framework/types.go
  */
@@ -16,7 +15,7 @@ export type NodeChange =
   | 'UpdateNodeTaint'
   | 'UpdateNodeDeclaredFeature'
 
-/** A Pod that is on a node, or one that waits for one. */
+/** A change to an assigned or a pending Pod. */
 export type PodChange =
   | 'Add'
   | 'Delete'
@@ -41,7 +40,7 @@ export interface PodEvent {
   readonly after?: Pod
 }
 
-/** What Pods bring along, and what decides where that can be had. */
+/** Storage and DRA kinds that affect scheduling. */
 export type Belonging =
   | 'PersistentVolumeClaim'
   | 'PersistentVolume'
@@ -62,7 +61,6 @@ export interface BelongingEvent {
 
 export type Event = NodeEvent | PodEvent
 
-/** Everything that may wake somebody. */
 export type News = Event | BelongingEvent
 
 const GROUPS: Readonly<Record<string, string>> = {
@@ -85,7 +83,7 @@ const NODE_CHANGES: readonly (readonly [NodeChange, (keyof NodeFacts)[]])[] = [
   ['UpdateNodeDeclaredFeature', ['features']],
 ]
 
-/** What kinds of change a Node's update is, in the order in which they are told. */
+/** Splits a Node update into events, in upstream's order. */
 export const nodeEvents = (before: NodeFacts, after: NodeFacts): readonly Event[] =>
   NODE_CHANGES.filter(([, fields]) => fields.some((field) => before[field] !== after[field])).map(([change]) => ({
     of: 'Node',
@@ -103,7 +101,7 @@ function scaledDown(before: Pod, after: Pod): boolean {
 
 const resourcesOf = ({ spec }: Pod): unknown => [spec.resources, spec.containers.map(({ resources }) => resources)]
 
-/** The claims that were made of a Pod's templates. */
+/** The ResourceClaims generated from the Pod's templates. */
 export const madeClaimsOf = ({ status }: Pod): unknown => status?.resourceClaimStatuses
 
 const POD_CHANGES: readonly (readonly [PodChange, (before: Pod, after: Pod) => boolean])[] = [
@@ -118,7 +116,7 @@ const POD_CHANGES: readonly (readonly [PodChange, (before: Pod, after: Pod) => b
   ['UpdatePodGeneratedResourceClaim', (before, after) => madeClaimsOf(before) !== madeClaimsOf(after)],
 ]
 
-/** What kinds of change a Pod's update is. A change of nothing in particular is an `Update`. */
+/** Classifies a Pod update. Any other change is a generic `Update`. */
 export function podChanges(before: Pod, after: Pod): readonly PodChange[] {
   const changes = POD_CHANGES.filter(([, happened]) => happened(before, after)).map(([change]) => change)
   return changes.length > 0 ? changes : ['Update']

@@ -1,6 +1,6 @@
 /**
- * Making Pods leave for a more important one. All but the last are asked to go at once, and while they are awaited the
- * important Pod is held back; it is the last one's going that wakes it.
+ * Evicts preemption victims. All but the last victim are deleted in parallel while the preemptor is gated. The deletion
+ * of the last victim then requeues the preemptor.
  *
  * Upstream: pkg/scheduler/framework/preemption/preemption.go (prepareCandidateAsync)
  */
@@ -26,7 +26,7 @@ function evict(pod: Pod, preemptor: Pod, key: Key, node: string, view: View): Or
   return [...marks, deletePod(pod, evictionTag(key)), recordPreempted(pod, preemptor, node)]
 }
 
-/** Less important Pods that were promised room on the same node must look elsewhere. */
+/** Clears the nominations of lower-priority Pods on the same node. */
 function withdrawPromises(slice: Scheduler, node: string, priority: number, view: View): readonly [Scheduler, Orders] {
   const losers = sortedEntries(slice.nominations).filter(
     ([, promise]) => promise.node === node && promise.priority < priority,
@@ -41,7 +41,6 @@ function withdrawPromises(slice: Scheduler, node: string, priority: number, view
 
 const isStaying = ({ pod }: Victim): boolean => pod.metadata.deletionTimestamp === undefined
 
-/** Begins to make room on the candidate's node. */
 export function beginEviction(
   slice: Scheduler,
   preemptor: Pod,
@@ -60,7 +59,7 @@ export function beginEviction(
   return [{ ...freed, evictions: setSorted(freed.evictions, key, eviction) }, [...withdrawn, ...orders]]
 }
 
-/** One of those who were asked to go has been; after all of them it is the last one's turn. */
+/** Handles the response to a victim's deletion. After the final response, it evicts the last victim. */
 export function evictionAnswered(slice: Scheduler, key: Key, view: View): readonly [Scheduler, Orders] {
   const eviction = getSorted(slice.evictions, key)
   if (!eviction) return [slice, []]

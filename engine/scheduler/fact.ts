@@ -1,17 +1,15 @@
-/**
- * What happens to a scheduler, beside the news and the answers that reach every component.
- */
+/** The scheduler's own facts, in addition to the watch events and API responses that every component receives. */
 import type { Key } from '../api/object.ts'
 
 export type SchedulerFact =
-  /** The next Pod in line is taken and a node is looked for. */
+  /** Run a scheduling cycle for the next Pod. */
   | { readonly type: 'cycle/due' }
-  /** The clock of one second that empties the back-off queues of what has waited long enough. */
+  /** Every second: move Pods whose backoff has expired to the active queue. */
   | { readonly type: 'backoff/flushed' }
-  /** The clock of thirty seconds that tries Pods again which nothing has woken for five minutes. */
+  /** Every 30 seconds: retry Pods that have been unschedulable for five minutes. */
   | { readonly type: 'unschedulable/flushed' }
-  /** Each second while a Pod that has a node waits for its volumes. */
+  /** Every second while an assumed Pod waits for its volumes. */
   | { readonly type: 'reservation/checked'; readonly pod: Key }
 
-/** Those that come as long as there is a Pod for them. */
+/** The timers that run while their queue is not empty. */
 export type Clock = Exclude<SchedulerFact['type'], 'reservation/checked'>

@@ -12,9 +12,7 @@ import { requeue, wake } from './waking.ts'
 
 export type Step = readonly [Scheduler, Orders]
 
-// ---- it fits ----
-
-/** Back to wait, in back-off if something went wrong, else aside until something happens. */
+/** Requeues the Pod: into backoff after an error, otherwise into the unschedulable pool. */
 function putAside(slice: Scheduler, queued: QueuedPod, pod: Pod, refusedBy: readonly string[], view: View): Scheduler {
   const missed = refusedBy.length > 0
   const counts = missed ? { misses: queued.misses + 1, errors: 0 } : { errors: queued.errors + 1 }
@@ -28,7 +26,7 @@ const FAILURE = 'ScheduleAttemptFailure'
 const notScheduled = (reason: string, message: string) =>
   ({ type: 'PodScheduled', status: 'False', reason, message }) as const
 
-/** The Pod waits again and is told why. `nominated`: the node that is promised to it, or '' for none any more. */
+/** Requeues the Pod and reports the failure. `nominated` is its new nominated node, or '' to clear it. */
 export function fail(
   slice: Scheduler,
   queued: QueuedPod,
@@ -42,7 +40,7 @@ export function fail(
   return [waiting, [recordFailed(pod, failure.message), ...writeStatus(pod, view, condition, nominated)]]
 }
 
-/** A binding was refused: the room is given back, and the Pod is tried again after a back-off. */
+/** After a failed binding, forgets the assumed Pod and retries it with backoff. */
 export function bindingFailed(slice: Scheduler, key: Key, says: string, view: View): Step {
   const pod = view.get<Pod>('pods', key)
   const snapshot = unassume(slice.snapshot, key)
@@ -61,7 +59,7 @@ export function bindingFailed(slice: Scheduler, key: Key, says: string, view: Vi
   )
 }
 
-/** Its record in the queue is gone since it was taken out; it starts again as one that failed once. */
+/** The queue entry was dropped when the Pod was popped, so its counters restart. */
 const returning = (pod: Pod, key: Key, { queue }: Scheduler, view: View): QueuedPod => ({
   key,
   uid: pod.metadata.uid,

@@ -1,6 +1,4 @@
-/**
- * The Pod that a node is looked for, with what is known of it beyond its fields.
- */
+/** The Pod being scheduled, with values derived from its spec. */
 import { type Key, keyOf } from '../api/object.ts'
 import { rememberedForAlike } from './alike.ts'
 import type { Amounts } from './amounts.ts'
@@ -12,11 +10,11 @@ export interface Incoming {
   readonly key: Key
   readonly priority: number
   readonly load: Load
-  /** What it counts for while nodes are compared. */
+  /** The requests used for scoring. */
   readonly scored: Amounts
   /**
-   * Everything that a decision about a node and the Pods on it may depend on, as text: Pods with the same signature are
-   * welcome and unwelcome on the same nodes. What depends on the Pod's labels or on other nodes is not in it.
+   * A cache key for per-node results: Pods with the same signature fit the same nodes. It excludes constraints that
+   * depend on the Pod's labels or on other nodes.
    */
   readonly signature: string
 }
@@ -48,7 +46,7 @@ const likenessOf = rememberedForAlike((pod): Omit<Incoming, 'pod' | 'key'> => {
   return { priority: priorityOf(pod), load, scored, signature: signatureOf(pod) }
 })
 
-/** A key that is kept for as long as the Pod should be the one that everybody has. */
+/** Pass the shared key string if it will be stored, to avoid keeping a copy. */
 export function incomingOf(pod: Pod, key: Key = keyOf(pod)): Incoming {
   const { priority, load, scored, signature } = likenessOf(pod)
   const { nodeName } = pod.spec

@@ -1,6 +1,6 @@
 /**
- * What the plugins of a profile say of nodes: first whether the Pod may go there, then how good each of the nodes is to
- * which it may. This is the plain way, in which all are asked every time; `remembering.ts` is the quick one.
+ * Runs the Filter and Score plugins of a profile. This is the reference implementation, which calls every plugin for
+ * every node. `cachedEvaluator` is the fast path.
  */
 
 import type { Place } from './cache/places.ts'
@@ -10,13 +10,13 @@ import type { AnyPlugin, Cluster, Scores } from './plugin.ts'
 import type { Profile, Weighted } from './profile.ts'
 import { isRefusal, type Refusal } from './refusal.ts'
 
-/** Who refused a node, and why. */
+/** The plugin that rejected a node, and its status. */
 export interface Verdict {
   readonly plugin: string
   readonly refusal: Refusal
 }
 
-/** A filter that has something to say about the Pod, with its preparation. */
+/** A Filter plugin that was not skipped, with its PreFilter state. */
 export interface Filter {
   readonly plugin: AnyPlugin
   readonly prepared: unknown
@@ -24,19 +24,17 @@ export interface Filter {
 
 export interface Judge {
   /**
-   * The quick way to the best node, if there is one: undefined where verdicts and totals are needed. It stays open when other Pods are on
-   * the nodes of the cluster.
+   * The fast path to the best node, or undefined if full filtering and scoring are needed. It stays valid when the Pods
+   * on the nodes change.
    */
   readonly pick: ((cluster: Cluster, start: number, enough: number) => Picked | undefined) | undefined
-  /** Of the node at a slot. The first refusal counts. */
+  /** Filters the node at a slot, and returns the first failure. */
   readonly verdict: (slot: number) => Verdict | undefined
-  /** The points of each of these nodes, by slot. */
+  /** The total score of each given node. */
   readonly totals: (feasible: readonly number[]) => Scores
 }
 
-// ---- filtering ----
-
-/** PreFilter. A Verdict if the Pod is refused before any node was looked at. */
+/** Returns a status if a plugin rejects the Pod outright. */
 export function prepareFilters(
   { filters: plugins }: Pick<Profile, 'filters'>,
   incoming: Incoming,
@@ -59,14 +57,11 @@ export function firstRefusal(filters: readonly Filter[], incoming: Incoming, pla
   return undefined
 }
 
-// ---- scoring ----
-
-/** A plugin that has an opinion about the Pod, with what it has worked out. */
+/** A Score plugin that was not skipped, with its PreScore state. */
 export interface Opinion extends Weighted {
   readonly rated: unknown
 }
 
-/** PreScore: which of these plugins have an opinion. */
 export function opinions(scorers: readonly Weighted[], incoming: Incoming, cluster: Cluster): readonly Opinion[] {
   const held: Opinion[] = []
   for (const { plugin, weight } of scorers) {
@@ -76,13 +71,12 @@ export function opinions(scorers: readonly Weighted[], incoming: Incoming, clust
   return held
 }
 
-/** What one plugin adds to each feasible node, weight included. */
+/** One plugin's weighted score for each feasible node. */
 export interface Contribution {
   readonly plugin: AnyPlugin
   readonly weighted: Scores
 }
 
-/** What each plugin that has an opinion says of the feasible nodes. */
 export function contributions(
   { scorers }: Profile,
   incoming: Incoming,

@@ -1,6 +1,6 @@
 /**
- * What the watches tell, taken into the scheduler's own books: Pods that need a node join the queue, Pods that have one
- * take room on it, nodes come and go. And whatever may help somebody who waits is an event that may wake him.
+ * Applies watch events to the scheduling queue and the cache, and requeues the unschedulable Pods that an event may
+ * help.
  *
  * Upstream: pkg/scheduler/eventhandlers.go
  */
@@ -23,8 +23,6 @@ import { holdOn, isWorthwhile, profileOf, requeue, wake } from './waking.ts'
 const wakeEach = (slice: Scheduler, events: readonly Event[], view: View): Scheduler =>
   events.reduce((state, event) => wake(state, event, view), slice)
 
-// ---- nodes ----
-
 function nodeAppeared(slice: Scheduler, after: NodeFacts, view: View): Scheduler {
   const known = { ...slice, snapshot: addNode(slice.snapshot, after) }
   return wake(known, { of: 'Node', change: 'Add', after }, view)
@@ -42,7 +40,7 @@ function nodeChanged(slice: Scheduler, before: NodeFacts, node: Node, view: View
   return wakeEach(known, nodeEvents(before, after), view)
 }
 
-/** A sign of life: nothing changed that counts here. */
+/** Whether the update changes nothing that affects scheduling. */
 const isHeartbeat = (before: Node, after: Node): boolean =>
   before.spec === after.spec &&
   before.metadata.labels === after.metadata.labels &&
@@ -56,9 +54,6 @@ function learnNode(slice: Scheduler, { key, after }: Change, view: View): Schedu
   return before ? nodeChanged(slice, before, after as Node, view) : nodeAppeared(slice, nodeFacts(after as Node), view)
 }
 
-// ---- pods on nodes ----
-
-/** Nothing changed by which others would judge it. */
 const looksTheSame = (before: Pod, after: Pod): boolean =>
   before.spec === after.spec &&
   before.metadata.labels === after.metadata.labels &&
@@ -85,8 +80,6 @@ function podLeft(slice: Scheduler, before: Pod, key: string, view: View): Schedu
   return wake(known, { of: 'AssignedPod', change: 'Delete', before }, view)
 }
 
-// ---- pods without a node ----
-
 const nominationOf = ({ status }: Pod): string | undefined => status?.nominatedNodeName || undefined
 
 function nominated(slice: Scheduler, key: string, pod: Pod): Scheduler {
@@ -112,7 +105,7 @@ function podArrived(slice: Scheduler, pod: Pod, key: string, view: View): Schedu
   return nominated({ ...slice, queue }, key, pod)
 }
 
-/** A promise of room has ended: Pods that are not more important may try again. */
+/** When a nomination ends, Pods of equal or lower priority are requeued. */
 function promiseEnded(slice: Scheduler, before: Pod, after: Pod | undefined, view: View): Scheduler {
   const promised = nominationOf(before)
   if (!promised || (after && nominationOf(after) === promised)) return slice
@@ -133,8 +126,8 @@ function podWithdrawn(slice: Scheduler, before: Pod, key: string, view: View): S
 }
 
 /**
- * A promise that the Pod carried and no longer carries is forgotten; one that only the scheduler knows of is kept. A Pod that waits for its
- * volumes has its node already.
+ * A nomination removed from the status is dropped; one that was never written to the status is kept. A Pod that waits
+ * for its volumes is already assumed.
  */
 function renewNomination(slice: Scheduler, before: Pod, after: Pod, key: string): Scheduler {
   if (hasSorted(slice.reservations, key)) return slice
@@ -142,7 +135,9 @@ function renewNomination(slice: Scheduler, before: Pod, after: Pod, key: string)
   return nominationOf(before) ? { ...slice, nominations: deleteSorted(slice.nominations, key) } : slice
 }
 
-/** What a Pod's status says of all but its claims is no reason to try it again: the scheduler itself writes it. */
+/**
+ * Status changes, other than generated claims, do not trigger a retry, because the scheduler writes the status itself.
+ */
 const isRewritten = (before: Pod, after: Pod): boolean =>
   before.spec !== after.spec ||
   madeClaimsOf(before) !== madeClaimsOf(after) ||
@@ -166,7 +161,7 @@ function waitingPodChanged(slice: Scheduler, before: Pod, after: Pod, key: strin
   return known
 }
 
-/** Told apart by where the Pod was and where it is. A Pod that is over holds nothing any more, as if it were gone. */
+/** Dispatches on whether the Pod was and is assigned. A terminal Pod is treated as deleted. */
 function learnPod(slice: Scheduler, { key, before: old, after: now }: Change, view: View): Scheduler {
   const before = old && !isPodTerminal(old as Pod) ? (old as Pod) : undefined
   const after = now && !isPodTerminal(now as Pod) ? (now as Pod) : undefined
@@ -182,8 +177,6 @@ function learnPod(slice: Scheduler, { key, before: old, after: now }: Change, vi
   if (before && after) return waitingPodChanged(slice, before, after, key, view)
   return after ? podArrived(slice, after, key, view) : before ? podWithdrawn(slice, before, key, view) : slice
 }
-
-// ---- the rest ----
 
 type Service = KubeObject & { readonly spec?: { readonly selector?: Labels } }
 
@@ -225,7 +218,7 @@ const LEARN: Readonly<Record<string, Learn>> = {
 
 export const LEARNED: readonly ResourceName[] = Object.keys(LEARN)
 
-/** Most changes are none here: the status of a Pod on a node moves on, or a node gives a sign of life. */
+/** Filters out the most common events: status updates of assigned Pods, and node heartbeats. */
 export function isNews({ resource, before, after }: Change): boolean {
   if (!LEARN[resource]) return false
   if (!before || !after) return true

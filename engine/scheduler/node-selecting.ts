@@ -1,5 +1,5 @@
 /**
- * Which nodes a Pod asks for: by exact labels (nodeSelector) and by terms, of which one must hold (node affinity).
+ * Matches nodes against a Pod's `nodeSelector` and required node affinity, whose terms are ORed.
  *
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go
  */
@@ -29,7 +29,7 @@ const TESTS: Readonly<Record<string, Test>> = {
 const holds = ({ operator, values }: NodeSelectorRequirement, value: string | undefined): boolean =>
   TESTS[operator]?.(value, values ?? NO_VALUES) ?? false
 
-/** A term with nothing in it holds for no node. */
+/** An empty term matches no node. */
 export function termHolds({ matchExpressions, matchFields }: NodeSelectorTerm, node: NodeFacts): boolean {
   if (!matchExpressions?.length && !matchFields?.length) return false
   const labelsHold = (matchExpressions ?? []).every((requirement) => holds(requirement, node.labels[requirement.key]))
@@ -47,14 +47,13 @@ function hasLabels(node: NodeFacts, wanted: Readonly<Record<string, string>>): b
   return true
 }
 
-/** Whether the node is one that the Pod asks for. */
 export function wantsNode({ spec }: Pod, node: NodeFacts): boolean {
   if (spec.nodeSelector && !hasLabels(node, spec.nodeSelector)) return false
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return required === undefined || selectsNode(required, node)
 }
 
-/** The same for two Pods exactly if they ask for the same nodes in the same words. */
+/** A cache key that is equal for Pods with identical node selectors and required node affinity. */
 export function nodeWishText({ spec }: Pod): string {
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return spec.nodeSelector || required ? JSON.stringify([spec.nodeSelector ?? null, required ?? null]) : ''
@@ -67,7 +66,7 @@ const namesIn = ({ matchFields }: NodeSelectorTerm): readonly string[] | undefin
   return sets.length > 0 ? sets.reduce((names, set) => names.filter((name) => set.includes(name))) : undefined
 }
 
-/** If every term names nodes, only these come into question. */
+/** If every term selects nodes by `metadata.name`, returns those names. */
 export function namedNodes({ spec }: Pod): readonly string[] | undefined {
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   if (!required || required.nodeSelectorTerms.length === 0) return undefined

@@ -1,6 +1,6 @@
 /**
- * Pods to whom room on a node is promised, because others were made to leave for them. A Pod of lower rank must not
- * take that room, so it is judged as if they were there already.
+ * Nominated Pods: preemptors that wait for their victims to terminate. Pods of equal or lower priority are filtered as
+ * if the nominated Pods were already on the node.
  *
  * Upstream: pkg/scheduler/backend/queue/nominator.go, framework/runtime/framework.go
  * (RunFilterPluginsWithNominatedPods)
@@ -22,12 +22,12 @@ export interface Nomination {
   readonly priority: number
 }
 
-/** By the key of the Pod. */
+/** By Pod key. */
 export type Nominations = Sorted<Nomination>
 
 const NOBODY: ReadonlyMap<string, readonly Key[]> = new Map()
 
-/** The Pods with at least this Pod's rank that are promised room, by node. */
+/** The other nominated Pods of equal or higher priority, by node. */
 export function nominees(nominations: Nominations, incoming: Incoming): ReadonlyMap<string, readonly Key[]> {
   if (nominations.size === 0) return NOBODY
   const byNode = new Map<string, Key[]>()
@@ -36,14 +36,14 @@ export function nominees(nominations: Nominations, incoming: Incoming): Readonly
   return byNode
 }
 
-/** The same cluster with other Pods on its nodes. */
+/** Returns the cluster with a different snapshot. */
 export type Supposing = (cluster: Cluster, snapshot: Snapshot) => Cluster
 
 export const supposing =
   (tallies: (snapshot: Snapshot) => Tallies): Supposing =>
   (cluster, snapshot) => ({ ...cluster, snapshot, tallies: tallies(snapshot) })
 
-/** What the plugins would say of one node in a cluster that is only supposed. */
+/** Runs PreFilter and Filter for one node of a simulated cluster. */
 export function verdictSupposing(
   profile: Profile,
   incoming: Incoming,
@@ -63,7 +63,7 @@ function withNominees(snapshot: Snapshot, keys: readonly Key[], node: string, cl
   return snapshot
 }
 
-/** A node with nominees must do with them and, as they may never come, without them. */
+/** The node must pass both with and without its nominated Pods, because they may never be bound. */
 export function verdictWithNominees(
   profile: Profile,
   incoming: Incoming,
@@ -74,12 +74,12 @@ export function verdictWithNominees(
 ): Verdict | undefined {
   const crowded = suppose(cluster, withNominees(cluster.snapshot, keys, at.facts.name, cluster))
   const withThem = verdictSupposing(profile, incoming, crowded, at.slot)
-  // Asked in any case: remembered tallies follow the cluster that was asked about last, and other nodes are judged by this one.
+  // Always run this pass: the cached Pod counts follow the last snapshot used, and the other nodes need the real one.
   const withoutThem = verdictSupposing(profile, incoming, cluster, at.slot)
   return withThem ?? withoutThem
 }
 
-/** The judge's verdicts, with regard to nominees. */
+/** Wraps the evaluator's filter to account for nominated Pods. */
 export function regarding(
   nominations: Nominations,
   judge: Judge,

@@ -1,6 +1,4 @@
-/**
- * What the scheduler asks of others: Pods bound, conditions written, victims deleted, Events recorded.
- */
+/** The scheduler's effects: bindings, status patches, victim deletions and Events. */
 import type { KubeObject } from '../api/object.ts'
 import type { Order } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
@@ -14,7 +12,7 @@ type SchedulerOrder = Order<SchedulerFact>
 
 const EVICTION = 'for '
 
-/** What the answer to an eviction is about: the Pod that needs the room. An answer to a binding is about the Pod that is named alone. */
+/** Tags an eviction request with the preemptor's key. A binding request is tagged with the bare Pod key. */
 export const evictionTag = (preemptor: string): string => EVICTION + preemptor
 
 export const preemptorOf = (tag: string): string | undefined =>
@@ -22,7 +20,7 @@ export const preemptorOf = (tag: string): string | undefined =>
 
 const RESERVATION = 'before '
 
-/** What the answer to something is about that a Pod needs before it is bound. */
+/** Tags a request that must complete before the Pod is bound. */
 export const reservationTag = (pod: string): string => RESERVATION + pod
 
 export const reservingPodOf = (tag: string): string | undefined =>
@@ -61,8 +59,8 @@ const says = (known: PodCondition | undefined, wanted: NewCondition, generation:
   known.observedGeneration === generation
 
 /**
- * Writes a condition, and a nomination if one is given (an empty one takes it away). Nothing if it says all that
- * already.
+ * Patches a condition and, if given, `nominatedNodeName` ('' clears it). Returns no effect if the status is already up
+ * to date.
  */
 export function writeStatus(pod: Pod, view: View, wanted: NewCondition, nominatedNodeName?: string): Orders {
   const known = conditionOf(pod, wanted.type)

@@ -18,7 +18,7 @@ const view: View = { now: 0, draw: drawing(1), get: () => undefined, list: () =>
 
 const metadata = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: '' })
 
-/** Some have the image that is wanted, which is worth the more the more of them have it. */
+/** Some nodes have the Pod's image. Its score grows with the number of nodes that have it. */
 const nodeNumber = (index: number, cpu: number, hasImage: boolean): Node => ({
   apiVersion: 'v1',
   kind: 'Node',
@@ -29,7 +29,7 @@ const nodeNumber = (index: number, cpu: number, hasImage: boolean): Node => ({
   },
 })
 
-/** What Pods of the same app share, as those of one template do. */
+/** Pods of one app share these objects, as Pods from one template do. */
 const TEMPLATES = [0, 1, 2].map((app) => ({
   labels: { app: `web-${app}` },
   resources: { requests: { cpu: `${100 + 150 * app}m` } },
@@ -58,7 +58,10 @@ function beginning(cpus: readonly number[], having: number): Situation {
   return situationOf({ ...slice, snapshot, services }, profileOf(slice, podNumber(0, 0))!, view)
 }
 
-/** Places Pods one after another, now and then takes one away, and compares at each step; tells how often the quick way was open. */
+/**
+ * Schedules Pods in sequence, removes some, and compares both implementations at each step. Returns how often the fast
+ * path was used.
+ */
 function play(begun: Situation, apps: readonly number[]): number {
   let [situation, quickly] = [begun, 0]
   for (const [index, app] of apps.entries()) {

@@ -1,51 +1,49 @@
 /**
- * The quick way to a node, for Pods of which there is no more to say than what is known of each node and how many Pods of their kind are
- * there: once round the nodes is enough. That is most Pods there are. A property test compares what is picked with what the plain way
- * finds.
+ * Selects a node in a single pass. It applies to most Pods: those whose score depends only on cached per-node results
+ * and on the number of matching Pods on each node. A property test compares it with the reference implementation.
  */
 import { turnsOf } from './best.ts'
 import type { ByCount, Cluster } from './plugin.ts'
 
 export interface Picked {
   readonly slot: number
-  /** How many nodes were looked at. */
+  /** The number of nodes evaluated. */
   readonly evaluated: number
 }
 
 export interface Field {
-  /** The points of each node by slot, without those by count; negative where the Pod may not go. */
+  /** Each node's score by slot, excluding the count-based score. Negative if the node is infeasible. */
   readonly points: Int32Array
-  /** What one more plugin says of each node, by slot, and what each thing that it says is worth. */
+  /** One more plugin's raw score for each node. `worth` maps a raw score to its final value. */
   readonly said: Int32Array | undefined
   readonly worth: readonly number[]
   readonly byCount: ByCount | undefined
   readonly weight: number
 }
 
-/** Finds out the points of a node if they are not known. */
+/** Computes a node's score on a cache miss. */
 type Look = (slot: number) => unknown
 
 export const UNKNOWN = -2
 
-/** Counts nobody on any node. */
+/** A shared array of zeros. */
 let nobody = new Int32Array(0)
 
 /**
- * Nodes with equally many Pods of the kind get equally many points for that, so only the best of them can be taken. These are the best, by
- * that count: how good they are, and their slots. A node is better by its other points, and among equals if its turn comes earlier: one
- * number says both.
+ * The best node for each matching-Pod count. Nodes with equal counts get the same count-based score, so only the best
+ * of them can win. `goodness` encodes the remaining score and the tie-break rank in one number.
  */
 interface Tops {
   readonly goodness: number[]
   readonly slots: number[]
-  /** How many nodes were feasible, and how many were looked at. */
+  /** The numbers of feasible and of evaluated nodes. */
   readonly found: number
   readonly evaluated: number
 }
 
 const NOBODY = Number.NEGATIVE_INFINITY
 
-/** Ends when it meets a feasible node that it no longer needs, as `findFeasible` does. */
+/** Stops at the first feasible node beyond the limit, like `findFeasible`. */
 function goRound(field: Field, look: Look, { order, tallies }: Cluster, start: number, enough: number): Tops {
   const { points, said = nobody, worth, byCount } = field
   const counts = byCount ? tallies(byCount.counted).bySlot : nobody

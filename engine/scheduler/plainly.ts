@@ -1,4 +1,4 @@
-/** The way in which nothing is remembered: what the quick one is compared with. */
+/** The uncached reference implementation that tests compare the fast path with. */
 import { clusterOf, type Way } from './attempt.ts'
 import { plainTallies } from './cache/tally.ts'
 import { plainJudge } from './judging.ts'

@@ -1,9 +1,10 @@
 /**
- * The shape of a scheduler plugin. The scheduler itself knows no rule about nodes: every rule is a plugin that may
- * refuse a node, give it points, and say which change in the cluster is worth another try for a Pod it has refused.
+ * The scheduler plugin interface. Every scheduling rule is a plugin, which can filter nodes, score them, and give
+ * queueing hints for the Pods it rejected.
  *
  * Upstream: staging/src/k8s.io/kube-scheduler/framework/interface.go
- * Left out: Reserve, Permit, PreBind, PostBind: nothing here needs to wait before a Pod is bound.
+ * Left out: Permit and PostBind. Reserve and PreBind are not plugin hooks here; `reserve` implements them for volumes
+ * and devices.
  */
 import type { View } from '../client/controller.ts'
 import type { Changes, Place, Places } from './cache/places.ts'
@@ -14,18 +15,18 @@ import type { Incoming } from './incoming.ts'
 import type { Refusal } from './refusal.ts'
 import type { Services } from './services.ts'
 
-/** What there is beside Nodes and Pods. */
+/** Access to objects other than Nodes and Pods. */
 export interface Surroundings {
   readonly services: Services
   readonly view: View
 }
 
-/** What plugins may ask about the cluster while they look at one Pod. */
+/** The cluster state that plugins read during a scheduling cycle. */
 export interface Cluster extends Surroundings {
   readonly snapshot: Snapshot
   readonly places: Places
   readonly changes: Changes
-  /** The slots of all nodes, in the order of the search. */
+  /** The slots of all nodes, in search order. */
   readonly order: Int32Array
   readonly tallies: Tallies
 }
@@ -34,50 +35,47 @@ export type Scores = Float64Array
 
 export interface ByCount {
   readonly counted: Description
-  /** For a node with so many, if so many nodes are feasible, with from `fewest` to `most` each. */
+  /** Returns the score for a Pod count, given the number of feasible nodes and their minimum and maximum counts. */
   readonly points: (feasible: number, fewest: number, most: number) => (count: number) => number
 }
 
-/** `Prepared` is what filtering, `Rated` what scoring has worked out once for the Pod. */
+/** `Prepared` is the PreFilter state and `Rated` the PreScore state. */
 export interface Plugin<Prepared = unknown, Rated = unknown> {
   readonly name: string
   /**
-   * What prepare, filter, rate and score depend on. `node`: on the Pod's signature and on what is known of the node itself, so what they
-   * said of it holds for every Pod of that signature. `place`: also on the Pods that are there. `cluster`: on anything.
+   * What the plugin's results depend on, which decides how they are cached. `node`: the Pod's signature and the Node.
+   * `place`: also the Pods on that node. `cluster`: anything.
    */
   readonly looksAt: 'node' | 'place' | 'cluster'
-  /** PreEnqueue: why the Pod may not even be tried. */
+  /** PreEnqueue: returns the reason if the Pod is gated. */
   readonly holds?: (pod: Incoming['pod'], view: View) => string | undefined
-  /**
-   * PreFilter: a Refusal ends the attempt; undefined says that filter need not be asked. Absent: filter is always
-   * asked.
-   */
+  /** PreFilter: a failure status ends the cycle, and undefined skips Filter. Without this hook, Filter always runs. */
   readonly prepare?: (incoming: Incoming, cluster: Cluster) => Prepared | Refusal | undefined
-  /** PreFilter: the names of the only nodes that come into question. */
+  /** PreFilterResult: restricts the search to these node names. */
   readonly only?: (incoming: Incoming) => readonly string[] | undefined
   readonly filter?: (incoming: Incoming, place: Place, prepared: Prepared) => Refusal | undefined
   /**
-   * PreScore: undefined says that the plugin has no opinion. Absent: score is always asked. A plugin that looks at nodes alone goes by the
-   * Pod's signature alone.
+   * PreScore: undefined skips Score. Without this hook, Score always runs. A node-scoped plugin may depend only on the
+   * Pod's signature.
    */
   readonly rate?: (incoming: Incoming, cluster: Cluster) => Rated | undefined
   readonly score?: (incoming: Incoming, place: Place, rated: Rated) => number
-  /** Points from 0 to 100 for all feasible nodes, by slot, for plugins that look at the cluster: instead of `score` and `spread`. */
+  /** Scores all feasible nodes from 0 to 100. Cluster-scoped plugins use it instead of Score and NormalizeScore. */
   readonly scoreAll?: (scores: Scores, feasible: readonly number[], rated: Rated) => void
-  /** The same in short, if all that matters of a node is how many Pods of some description are on it. */
+  /** A fast path for scores that depend only on the number of matching Pods on a node. */
   readonly byCount?: (rated: Rated) => ByCount | undefined
-  /** NormalizeScore: turns what score said of the feasible nodes into 0 to 100, in place. For plugins that look at nodes. */
+  /** NormalizeScore: scales the scores to 0 to 100, in place. For node-scoped plugins. */
   readonly spread?: (scores: Scores, count: number, rated: Rated, cluster: Cluster) => void
-  /** What a node gets from `spread` does not depend on which others are feasible. */
+  /** The normalized score of a node does not depend on which other nodes are feasible. */
   readonly isAbsolute?: true
   /**
-   * What prepare and rate of a plugin that looks at the cluster go by, beside the Pod's template, Services, nodes and the Pods on them: while
-   * it is the same, they say the same of every Pod of the template. Undefined: nothing else, and never will.
+   * Extra inputs of a cluster-scoped plugin's PreFilter and PreScore, besides the Pod template, Services, nodes and
+   * their Pods. Results are reused for the template while this value is unchanged. Undefined means there are never any.
    */
   readonly goesBy?: (incoming: Incoming, around: Surroundings) => unknown
-  /** QueueingHint: whether what happened may make room for a Pod that this plugin refused. */
+  /** QueueingHint: whether the event may make a Pod that this plugin rejected schedulable. */
   readonly wakes?: (event: Event, pod: Incoming['pod'], around: Surroundings) => boolean
-  /** The same for what Pods bring along. */
+  /** QueueingHint for storage and DRA events. */
   readonly wakesFor?: (event: BelongingEvent, pod: Incoming['pod']) => boolean
 }
 
@@ -87,7 +85,8 @@ export type AnyPlugin = Plugin<any, any>
 export const HIGHEST_SCORE = 100
 
 /**
- * Stretches scores to 0 … 100 by the highest; reversed, the lowest is best. Upstream: plugins/helper/normalize_score.go
+ * Scales scores so that the highest is 100. If `reversed`, the lowest is best. Upstream:
+ * plugins/helper/normalize_score.go
  */
 export function stretch(scores: Scores, count: number, reversed: boolean): void {
   let highest = 0

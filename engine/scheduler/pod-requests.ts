@@ -1,9 +1,10 @@
 /**
- * What a Pod asks for in all: its containers run together, its init containers one after another, its sidecars beside
- * both, and the sandbox has a cost of its own. Requests for the whole Pod replace the sum.
+ * Computes a Pod's effective requests from its containers, init containers, sidecars and overhead. Pod-level requests
+ * replace the container sum.
  *
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
- * Left out: resizing in place: what counts is what the spec asks for, not what the kubelet has allocated.
+ * Left out: in-place resize status. The scheduler counts the requests in the spec, not the resources that the kubelet
+ * has allocated.
  */
 import { type Numbers, numbersOf, unitsOf } from './amounts.ts'
 import type { Container, Pod, PodSpec, Quantities } from './objects.ts'
@@ -20,13 +21,13 @@ function raiseTo(sum: Sum, numbers: Numbers): void {
   for (const resource in numbers) sum[resource] = Math.max(sum[resource] ?? 0, numbers[resource]!)
 }
 
-/** `missing` is what a container counts for that does not say. */
+/** `defaults` applies to resources that the container does not request. */
 const requestsOf = (container: Container, missing: Numbers): Numbers => ({
   ...missing,
   ...numbersOf(container.resources?.requests),
 })
 
-/** The most that is needed at any one time while the init containers run. */
+/** The peak requests while the init containers run. */
 function initRequests(spec: PodSpec, missing: Numbers, sidecars: Sum): Sum {
   const peak: Sum = {}
   for (const container of spec.initContainers ?? NONE) {
@@ -51,7 +52,6 @@ function containerRequests(spec: PodSpec, missing: Numbers): Sum {
 const forWholePod = (resource: string): boolean =>
   resource === 'cpu' || resource === 'memory' || resource.startsWith('hugepages-')
 
-/** Requests of the Pod as a whole, of which there may be none. */
 function podLevelRequests(requests: Quantities | undefined): Numbers | undefined {
   let numbers: Record<string, number> | undefined
   for (const resource in requests)
@@ -67,7 +67,7 @@ function totalRequests(spec: PodSpec, missing: Numbers, podLevel: Numbers | unde
 
 const NO_DEFAULTS: Numbers = {}
 
-/** 100m and 200 MiB: what a container that asks for nothing is taken for when nodes are compared. */
+/** The scoring defaults for a container without requests: 100m and 200 MiB. */
 const SCORING_DEFAULTS: Numbers = { cpu: 100, memory: 200 * 1024 * 1024 }
 
 function missingDefaults(requests: Numbers, podLevel: Numbers | undefined): Numbers {
@@ -77,9 +77,9 @@ function missingDefaults(requests: Numbers, podLevel: Numbers | undefined): Numb
 
 export interface PodRequests {
   readonly requests: Numbers
-  /** With the defaults that scoring assumes for containers that ask for nothing. */
+  /** Includes the scoring defaults. */
   readonly counted: Numbers
-  /** The same without what is asked for the Pod as a whole: so upstream counts a Pod that is yet to be placed. */
+  /** Like `counted`, but ignoring Pod-level requests, as upstream does for the Pod being scheduled. */
   readonly scored: Numbers
 }
 

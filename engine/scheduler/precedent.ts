@@ -1,7 +1,6 @@
 /**
- * Pods of one template come one after another, and mostly nothing has changed in between but who is on a node or two. Then the next one
- * finds its node in the way of the last, and no plugin is asked again what it has to do with such a Pod. Nobody can see this: a property
- * test compares it with asking.
+ * Reuses the fast-path node selector across Pods of one template, skipping PreFilter and PreScore while their inputs
+ * are unchanged. A property test checks that the results are identical.
  */
 import { forgetful } from '../std/remembered.ts'
 import type { Situation } from './attempt.ts'
@@ -10,19 +9,19 @@ import type { Judge } from './judging.ts'
 import type { Pod } from './objects.ts'
 import type { AnyPlugin } from './plugin.ts'
 
-/** What every decision depends on, beside the Pod and the Pods on nodes. */
+/** The inputs that invalidate the whole cache. */
 type Circumstances = Pick<Situation, 'profile' | 'services'> & Pick<Situation['snapshot'], 'facts' | 'choosy'>
 
 interface Precedent {
   readonly pod: Pod
   readonly pick: Judge['pick'] & object
-  /** What else plugins went by. */
+  /** The extra inputs that plugins declared. */
   readonly bases: readonly { readonly plugin: AnyPlugin; readonly basis: unknown }[]
 }
 
 let circumstances: Circumstances | undefined
 
-/** By what Pods of a template share: controllers make theirs at the same time. */
+/** Keyed by the spec object that Pods of a template share. */
 let precedents = forgetful<Pod['spec'], Precedent>()
 
 const isSame = ({ profile, services, snapshot }: Situation): boolean =>
@@ -31,7 +30,7 @@ const isSame = ({ profile, services, snapshot }: Situation): boolean =>
   circumstances.choosy === snapshot.choosy &&
   circumstances.profile === profile
 
-/** Of two with the same spec. */
+/** Assumes that both Pods have the same spec. */
 const isOfOneTemplate = ({ spec, metadata: one }: Pod, { metadata: other }: Pod): boolean =>
   spec.nodeName === undefined &&
   one.labels === other.labels &&
@@ -39,7 +38,7 @@ const isOfOneTemplate = ({ spec, metadata: one }: Pod, { metadata: other }: Pod)
   one.namespace === other.namespace &&
   one.deletionTimestamp === other.deletionTimestamp
 
-/** The quick way to a node that was open for a Pod of the same template, if it still is. */
+/** Returns the selector cached for the Pod's template, if it is still valid. */
 export function precedentFor(situation: Situation, incoming: Incoming): Precedent['pick'] | undefined {
   if (!isSame(situation)) return undefined
   const { pod } = incoming

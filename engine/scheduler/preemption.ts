@@ -1,9 +1,9 @@
 /**
- * If no node has room for an important Pod, less important ones may have to leave. This finds out where that would
- * help, who would have to leave there, and which of these nodes costs least.
+ * Preemption: finds the nodes on which evicting lower-priority Pods would make a Pod fit, selects the victims, and
+ * picks the cheapest node.
  *
  * Upstream: pkg/scheduler/framework/preemption, plugins/defaultpreemption
- * Left out: settings of how many nodes are tried (10 %, at least 100).
+ * Left out: configuring the number of candidate nodes. It is always 10%, and at least 100.
  */
 
 import type { Key, KubeObject } from '../api/object.ts'
@@ -27,7 +27,7 @@ const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
 
 const NOBODY: ReadonlyMap<number, Refusal> = new Map()
 
-/** What is said when nobody could leave; `refusals` are of nodes where it was tried. */
+/** The message when there is no candidate. `statuses` covers the nodes on which preemption was simulated. */
 export function whyInVain(nodes: number, refusals = NOBODY): string {
   const counts = new Map<string, number>()
   for (const refusal of refusals.values()) countReasons(counts, refusal, 1)
@@ -43,20 +43,19 @@ export interface Budget extends KubeObject {
   }
 }
 
-/** A Pod that may have to leave. */
 export interface Victim {
   readonly key: Key
   readonly pod: Pod
   readonly footprint: Footprint
   readonly priority: number
-  /** Undefined as long as it has not started. */
+  /** Undefined if the Pod has not started. */
   readonly started: Millis | undefined
 }
 
 export interface Candidate {
   readonly slot: number
   readonly node: string
-  /** The most important first. */
+  /** Highest priority first. */
   readonly victims: readonly Victim[]
   readonly violations: number
 }
@@ -71,8 +70,8 @@ const byStart = (a: Victim, b: Victim): number => {
 const byImportance = (a: Victim, b: Victim): number => b.priority - a.priority || byStart(a, b)
 
 /**
- * The most important first. Of Pods that have not started, each is taken to start at the moment when it is asked, so
- * that the one asked first counts as the older: upstream's sorting turns their order around.
+ * Sorts by priority, then start time. Upstream uses the current time for Pods that have not started, which reverses
+ * their order.
  */
 function inOrder(victims: readonly Victim[]): readonly Victim[] {
   const started = victims.filter((victim) => victim.started !== undefined)
@@ -80,7 +79,7 @@ function inOrder(victims: readonly Victim[]): readonly Victim[] {
   return [...started, ...notStarted.reverse()].sort(byImportance)
 }
 
-/** The Pods on a node, as if each of them could be made to leave. */
+/** All Pods on a node, as potential victims. */
 export function podsOn(snapshot: Snapshot, slot: number, { view }: Pick<Cluster, 'view'>): readonly Victim[] {
   const { pods, footprints } = placeAt(snapshot, slot)!.usage
   return footprints.flatMap((footprint, index) => {
@@ -94,8 +93,6 @@ export function podsOn(snapshot: Snapshot, slot: number, { view }: Pick<Cluster,
 const victimsOn = (snapshot: Snapshot, slot: number, incoming: Incoming, cluster: Cluster): readonly Victim[] =>
   inOrder(podsOn(snapshot, slot, cluster).filter(({ priority }) => priority < incoming.priority))
 
-// ---- disruption budgets ----
-
 const covers = (budget: Budget, pod: Pod): boolean => {
   if (budget.metadata.namespace !== pod.metadata.namespace) return false
   const selector = selectorOf(budget.spec?.selector)
@@ -103,7 +100,7 @@ const covers = (budget: Budget, pod: Pod): boolean => {
   return matchesLabels(selector, pod.metadata.labels) && !budget.status?.disruptedPods?.[pod.metadata.name]
 }
 
-/** Which victims, taken in this order, would break a budget. */
+/** Returns the victims whose eviction, in this order, would violate a PodDisruptionBudget. */
 function violators(victims: readonly Victim[], budgets: readonly Budget[]): ReadonlySet<Victim> {
   const left = budgets.map(({ status }) => status?.disruptionsAllowed ?? 0)
   const breaking = new Set<Victim>()
@@ -114,8 +111,6 @@ function violators(victims: readonly Victim[], budgets: readonly Budget[]): Read
   return breaking
 }
 
-// ---- trying it out on one node ----
-
 interface Trial {
   readonly situation: Situation
   readonly cluster: Cluster
@@ -124,7 +119,7 @@ interface Trial {
   readonly way: Way
 }
 
-/** What the plugins would say of the node if these Pods were all that changed. */
+/** Filters the node against a simulated snapshot. */
 function verdictAfter(
   { situation, cluster, incoming, way }: Trial,
   snapshot: Snapshot,
@@ -139,7 +134,7 @@ function verdictAfter(
     : verdictSupposing(profile, incoming, supposed, slot)
 }
 
-/** Lets as many as possible come back, those first whose loss would break a budget, then the most important. */
+/** Reprieves as many victims as possible: first those that would violate a PodDisruptionBudget, then by priority. */
 function reprieve(trial: Trial, emptied: Snapshot, slot: number, potential: readonly Victim[]): Candidate {
   const breaking = violators(potential, trial.budgets)
   const asked = [
@@ -168,22 +163,20 @@ function tryNode(trial: Trial, slot: number): Candidate | Refusal {
   return verdict ? verdict.refusal : reprieve(trial, emptied, slot, potential)
 }
 
-// ---- the best candidate ----
-
 const highestPriority = ({ victims }: Candidate): number => victims[0]?.priority ?? Number.NEGATIVE_INFINITY
 
-/** Shifted, so that more victims always cost more, even if their priorities are negative. */
+/** Priorities are offset to be positive, so that more victims always cost more. */
 const sumOfPriorities = ({ victims }: Candidate): number =>
   victims.reduce((sum, { priority }) => sum + priority + 2 ** 31, 0)
 
-/** Of the most important victims, when the one that has run longest began. */
+/** The earliest start time among the highest-priority victims. */
 function earliestStart(candidate: Candidate): Millis {
   const highest = highestPriority(candidate)
   const important = candidate.victims.filter(({ priority }) => priority === highest)
   return Math.min(...important.map(({ started }) => started ?? Number.MAX_SAFE_INTEGER))
 }
 
-/** One after another; the least of each remains. */
+/** Tie-breakers in order. The lowest cost wins. */
 const COSTS: readonly ((candidate: Candidate) => number)[] = [
   ({ violations }) => violations,
   highestPriority,
@@ -199,14 +192,15 @@ function cheapest(candidates: readonly Candidate[]): readonly Candidate[] {
   }, candidates)
 }
 
-// ---- all of it ----
-
 export type Preemption =
   | { readonly candidate: Candidate }
-  /** Not eligible: whatever was promised to the Pod stays promised. `failed`: something went wrong, and nothing else is told. */
+  /**
+   * If not `eligible`, the Pod keeps its nomination. `failed` marks an error, whose message replaces the other
+   * PostFilter messages.
+   */
   | { readonly says: string; readonly eligible: boolean; readonly failed?: true }
 
-/** Upstream marks its victims with this. */
+/** The scheduler sets this condition on its victims. */
 export const isBeingPreempted = ({ metadata, status }: Pod): boolean =>
   metadata.deletionTimestamp !== undefined &&
   (status?.conditions?.some(
@@ -226,7 +220,7 @@ function whyNotEligible({ situation, cluster, incoming }: Trial, unfit: Unfit): 
 
 const LEAST_CANDIDATES = 100
 
-/** How many candidates are enough, and with which node the trials begin. */
+/** Rotates the nodes by a random offset. */
 function trialOrder(slots: readonly number[], drawn: number): readonly number[] {
   const offset = Math.floor(drawn * slots.length)
   return [...slots.slice(offset), ...slots.slice(0, offset)]
@@ -238,7 +232,7 @@ const enough = (slots: readonly number[]): number =>
 interface Tried {
   readonly candidates: readonly Candidate[]
   readonly refusals: ReadonlyMap<number, Refusal>
-  /** Nodes that would do as they are: somebody else than the plugins has refused them. */
+  /** Nodes that pass the plugins without victims, because an extender rejected them. */
   readonly unwilling: readonly string[]
 }
 
@@ -258,7 +252,7 @@ function tryNodes(trial: Trial, slots: readonly number[]): Tried {
 
 export const noVictims = (node: string): string => `expected at least one victim pod on node "${node}"`
 
-/** Several errors are told as a list. */
+/** Formats errors like upstream's aggregate error. */
 const allOf = (errors: readonly string[]): string => (errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]`)
 
 const failed = (says: string): Preemption => ({ says, eligible: false, failed: true })

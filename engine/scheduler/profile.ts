@@ -1,9 +1,9 @@
 /**
- * Which plugins a scheduler runs, in which order and with which weight. The order decides whose refusal is told when
- * several plugins object; the weights decide what counts most among nodes that nobody refused.
+ * Scheduling profiles: the enabled plugins, their order and their weights. The order decides which failure is reported
+ * when several plugins reject a node.
  *
  * Upstream: pkg/scheduler/apis/config/v1/default_plugins.go, pkg/scheduler/framework/runtime/framework.go
- * Left out: DefaultBinder as a choice, queue sort other than by priority.
+ * Left out: replacing the DefaultBinder and PrioritySort plugins.
  */
 import type { AnyPlugin } from './plugin.ts'
 import { dynamicResources } from './plugins/dynamic-resources.ts'
@@ -21,18 +21,18 @@ import { schedulingGates } from './plugins/scheduling-gates.ts'
 import { taintToleration } from './plugins/taint-toleration.ts'
 import { nodeVolumeLimits, volumeBinding, volumeRestrictions, volumeZone } from './plugins/volumes.ts'
 
-/** PostFilter: it does not judge nodes, it makes room on them. */
+/** PostFilter plugins. */
 export const DEFAULT_PREEMPTION = 'DefaultPreemption'
 export const DYNAMIC_RESOURCES = 'DynamicResources'
 
-/** As who extenders refuse nodes. */
+/** The plugin name recorded when an extender rejects a node. */
 export const EXTENDER = 'Extender'
 
 export const POST_FILTERS: readonly string[] = [DYNAMIC_RESOURCES, DEFAULT_PREEMPTION]
 
 export interface Row {
   readonly name: string
-  /** Of its score; 1 where nothing is said. */
+  /** The score weight. Defaults to 1. */
   readonly weight?: number
   // biome-ignore lint/suspicious/noExplicitAny: each plugin reads its own settings
   readonly make?: (args: any) => AnyPlugin
@@ -71,16 +71,16 @@ export interface Profile {
   readonly schedulerName: string
   readonly percentageOfNodesToScore: number
   readonly all: readonly AnyPlugin[]
-  /** Those that may hold a Pod back before it is tried. */
+  /** PreEnqueue plugins. */
   readonly holding: readonly AnyPlugin[]
   readonly filters: readonly AnyPlugin[]
   readonly scorers: readonly Weighted[]
   readonly postFilters: readonly string[]
-  /** It is for Pods that claim devices, or might. */
+  /** The profile includes the full DynamicResources plugin. */
   readonly claims?: true
 }
 
-/** Plugins where a configuration has them: at all points, and at those that it may speak of alone. */
+/** The enabled plugins: multiPoint, then each separately configurable extension point. */
 export interface Lineup {
   readonly everywhere: readonly Weighted[]
   readonly filtering: readonly Weighted[]

@@ -12,7 +12,7 @@ function defaultProfiles(): Profiles {
 
 let byDefault: Profiles | undefined
 
-/** The profiles by the name that Pods choose them by (`spec.schedulerName`). */
+/** The profiles by `spec.schedulerName`. */
 export function profilesOf(configuration: Configuration | undefined): Profiles {
   if (configuration) return configuredProfilesOf(configuration)
   byDefault ??= defaultProfiles()

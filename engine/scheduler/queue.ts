@@ -1,10 +1,10 @@
 /**
- * Where Pods wait for a node: in the active line by priority, then by time; in back-off after a failure, so that a
- * hopeless Pod does not keep the others waiting; aside as long as nothing has happened that could help. When the active
- * line is empty, back-off is cut short.
+ * The scheduling queue. The active queue is ordered by priority, then time. Failed Pods wait in the backoff queue, or
+ * in the unschedulable pool until a relevant event occurs. When the active queue is empty, Pods are popped from the
+ * backoff queue early.
  *
  * Upstream: pkg/scheduler/backend/queue
- * Left out: events that arrive while a Pod is being tried (an attempt takes no time here), groups of Pods.
+ * Left out: in-flight events (a scheduling cycle takes no simulated time), and Pod groups.
  */
 import type { Key } from '../api/object.ts'
 import {
@@ -24,20 +24,20 @@ export interface QueuedPod {
   readonly key: Key
   readonly uid: string
   readonly priority: number
-  /** Since when it waits: its arrival, or its last failure. */
+  /** When the Pod was added or last failed. */
   readonly since: Millis
-  /** Number of arrival, for equals. */
+  /** The arrival sequence number, which breaks ties. */
   readonly ordinal: number
-  /** How often no node was found. */
+  /** The number of attempts that found no node. */
   readonly misses: number
-  /** How often in a row something went wrong. */
+  /** The number of consecutive errors. */
   readonly errors: number
-  /** The plugins that refused it the last time. */
+  /** The plugins that rejected the Pod in its last attempt (upstream's UnschedulablePlugins). */
   readonly refusedBy: readonly string[]
-  /** Why it may not be tried, and the plugin that says so. */
+  /** Set while a PreEnqueue plugin gates the Pod. */
   readonly held?: { readonly plugin: string; readonly why: string }
   readonly line: Line
-  /** What put it into this line, in upstream's name. */
+  /** The upstream name of the event that moved the Pod to this subqueue. */
   readonly event: string
 }
 
@@ -53,14 +53,12 @@ export const EMPTY_QUEUE: Queue = {
   lastOrdinal: 0,
 }
 
-// ---- back-off ----
-
 export interface BackoffLimits {
   readonly first: Millis
   readonly longest: Millis
 }
 
-/** Back-off ends together for all whose time is up within the same second, so that priority decides among them. */
+/** Backoff expiry is rounded to one second, so that priority orders the Pods within each window. */
 const WINDOW = seconds(1)
 
 const wholeWindow = (instant: Millis): Millis => Math.floor(instant / WINDOW) * WINDOW
@@ -73,16 +71,14 @@ function backoffEnd({ since, misses, errors }: QueuedPod, { first, longest }: Ba
 export const isBackingOff = (pod: QueuedPod, limits: BackoffLimits, now: Millis): boolean =>
   pod.misses + pod.errors > 0 && backoffEnd(pod, limits) >= wholeWindow(now)
 
-// ---- the order of each line ----
-
 const HIGHEST_PRIORITY = 2 ** 31
 
 const digits = (value: number, width: number): string => String(value).padStart(width, '0')
 
-/** From here on numbers are equally long, and so in the same order as their texts. */
+/** Adding this gives all ordinals the same length, so they sort correctly as strings. */
 const TEN_DIGITS = 1_000_000_000
 
-/** Many come at the same instant and are equally important: for them this is the same text. */
+/** Caches the key prefix, which Pods with the same priority and timestamp share. */
 let last = { priority: Number.NaN, since: 0, text: '' }
 
 function byImportance({ priority, since, ordinal }: QueuedPod): string {
@@ -98,8 +94,6 @@ const rankIn: Readonly<Record<Line, (pod: QueuedPod, limits: BackoffLimits) => s
   unschedulable: ({ key }) => key,
 }
 
-// ---- in and out ----
-
 export const queuedPod = (queue: Queue, key: Key): QueuedPod | undefined => getSorted(queue.pods, key)
 
 export function withoutPod(queue: Queue, key: Key, limits: BackoffLimits): Queue {
@@ -114,7 +108,7 @@ function withLine({ lines }: Queue, line: Line, pods: Sorted<Key>): Queue['lines
   return { active: pods, backoff: lines.backoff, errors: lines.errors, unschedulable: lines.unschedulable }
 }
 
-/** Puts the Pod into the line that it names, wherever it was. */
+/** Adds the Pod to the subqueue in `pod.line`, removing it from any other. */
 export function withPod(queue: Queue, pod: QueuedPod, limits: BackoffLimits): Queue {
   const pods = setSorted(queue.pods, pod.key, pod)
   const isNew = pods.size > queue.pods.size
@@ -131,7 +125,6 @@ export function withNewcomer(queue: Queue, newcomer: Newcomer, limits: BackoffLi
   return withPod({ ...queue, lastOrdinal: ordinal }, pod, limits)
 }
 
-/** Takes the Pod that is to be tried next. */
 export function takePod(queue: Queue): { readonly queue: Queue; readonly queued: QueuedPod } | undefined {
   const line = queue.lines.active.size > 0 ? 'active' : 'backoff'
   const next = firstSorted(queue.lines[line])
@@ -147,6 +140,6 @@ const podsIn = ({ pods, lines }: Queue, line: Line): readonly QueuedPod[] =>
 
 export const waitingPods = (queue: Queue): readonly QueuedPod[] => podsIn(queue, 'unschedulable')
 
-/** Pods whose back-off is over. */
+/** Pods whose backoff has expired. */
 export const rested = (queue: Queue, limits: BackoffLimits, now: Millis): readonly QueuedPod[] =>
   [...podsIn(queue, 'backoff'), ...podsIn(queue, 'errors')].filter((pod) => !isBackingOff(pod, limits, now))

@@ -1,14 +1,14 @@
 /**
- * Why a Pod may not go to a node, in upstream's words, because that text is what people read when their Pod stays
- * Pending.
+ * The status with which a plugin rejects a node. The reasons match upstream's, because users read them in
+ * FailedScheduling events.
  *
  * Upstream: staging/src/k8s.io/kube-scheduler/framework (Status), pkg/scheduler/framework/types.go (FitError)
  */
 export interface Refusal {
   readonly reasons: readonly string[]
-  /** Taking other Pods away from the node would not help. */
+  /** UnschedulableAndUnresolvable: preemption would not help. */
   readonly unresolvable: boolean
-  /** It is not that no node fits: something went wrong, and it is tried again after a back-off. */
+  /** A plugin error. The Pod is retried after a backoff. */
   readonly error?: string
 }
 
@@ -21,7 +21,7 @@ export const isRefusal = (value: unknown): value is Refusal =>
 
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** `2 Insufficient cpu, 1 node(s) were unschedulable`: each reason with how often it was given, sorted as text. */
+/** For example `1 node(s) were unschedulable, 2 Insufficient cpu`, sorted as strings. */
 export function tallyOfReasons(counts: ReadonlyMap<string, number>): string {
   const lines = [...counts].map(([reason, count]) => `${count} ${reason}`)
   return lines.sort(byText).join(', ')

@@ -1,8 +1,7 @@
 /**
- * The same judgements as the plain judge's, without asking again what is known. Pods come in crowds of equals: what
- * plugins said of a place holds for the next Pod with the same signature, as long as neither the node nor what is on it
- * changed. What is remembered is nobody's state: forgetting it changes no result, and a property test compares the two
- * judges.
+ * A node evaluator that caches plugin results. A result is reused for Pods with the same signature until the node or
+ * its Pods change. The cache is not simulation state: clearing it changes no result, and a property test compares it
+ * with the reference implementation.
  */
 
 import type { NodeFacts } from './cache/node-facts.ts'
@@ -23,34 +22,34 @@ import { pick, UNKNOWN } from './picking.ts'
 import type { AnyPlugin, Cluster } from './plugin.ts'
 import type { Profile, Weighted } from './profile.ts'
 
-/** What was found out about places for one signature; everything is by slot. */
+/** The cached results for one Pod signature, indexed by slot. */
 interface Memory {
-  /** So many slots there is room for. */
+  /** The slot capacity. */
   readonly size: number
-  /** How far the changes of places have been read. */
+  /** The change log. `read` is the offset consumed so far. */
   changes: Changes
   read: number
-  /** The filters that look at one place, prepared; a Verdict if one refused the Pod beforehand. */
+  /** The per-node filters with their PreFilter state, or the status if PreFilter rejected the Pod. */
   readonly filters: readonly Filter[] | Verdict
-  /** Those of them that are asked again when only the Pods there are others. */
+  /** The filters that must rerun when only the node's Pods changed. */
   readonly ofPods: readonly Filter[]
-  /** The nodes that nobody refused: for them holds what was said of the node itself. */
+  /** The Node record of each node that passed. Node-scoped results are valid while it is unchanged. */
   readonly suitable: (NodeFacts | undefined)[]
-  /** The scorers whose points count as they are. */
+  /** Scorers without NormalizeScore. */
   readonly simple: readonly Opinion[]
-  /** Those whose points depend on what other nodes got. */
+  /** Scorers with NormalizeScore. */
   readonly relative: readonly Relative[]
-  /** Of the nodes that were refused. */
+  /** The statuses of rejected nodes. */
   readonly verdicts: Map<number, Verdict>
-  /** The points of all simple scorers, weighted and added; REFUSED, or UNKNOWN. */
+  /** The weighted sum of the simple scorers, or REJECTED or UNKNOWN. */
   readonly fixed: Int32Array
-  /** How often a score occurred that no node had. */
+  /** Incremented whenever a raw score appears that no other node has. */
   novelties: number
 }
 
 interface Relative extends Opinion {
   readonly points: Int32Array
-  /** How many nodes got how many points. Where all got the same, they do not decide anything. */
+  /** The number of nodes with each raw score. A scorer with one distinct score cannot affect the result. */
   readonly nodesWith: Map<number, number>
 }
 
@@ -61,7 +60,7 @@ const ROOM_TO_GROW = 1.25
 
 const looksAtCluster = ({ looksAt }: AnyPlugin): boolean => looksAt === 'cluster'
 
-/** The plugins of a profile, divided by what they look at. */
+/** A profile's plugins, partitioned into per-node and cluster-scoped. */
 interface Divided {
   readonly ofPlace: Pick<Profile, 'filters' | 'scorers'>
   readonly ofCluster: Pick<Profile, 'filters' | 'scorers'>
@@ -85,8 +84,6 @@ function dividedOf(profile: Profile): Divided {
   divided.set(profile, fresh)
   return fresh
 }
-
-// ---- what is known of nodes ----
 
 function newMemory({ ofPlace }: Divided, incoming: Incoming, cluster: Cluster): Memory {
   const { changes, snapshot } = cluster
@@ -113,7 +110,7 @@ function newMemory({ ofPlace }: Divided, incoming: Incoming, cluster: Cluster): 
   }
 }
 
-/** What was found out about places that have changed since is forgotten. */
+/** Invalidates the slots that changed since the last read. */
 function catchUp(memory: Memory, changes: Changes): void {
   const { fixed, size } = memory
   if (memory.changes !== changes || changes.length - memory.read > size) fixed.fill(UNKNOWN)
@@ -135,7 +132,7 @@ function recall(plugins: Divided, incoming: Incoming, cluster: Cluster): Memory 
   return fresh
 }
 
-/** Asks the plugins that look at one place about it, and remembers what they say. */
+/** Runs the per-node plugins and caches their results. */
 function look(memory: Memory, incoming: Incoming, place: Place): Verdict | undefined {
   const { slot, facts } = place
   const { suitable, relative, simple } = memory
@@ -170,13 +167,11 @@ function keep(memory: Memory, { points, nodesWith }: Relative, slot: number, now
   else nodesWith.delete(before)
 }
 
-// ---- picking ----
-
 const isDecisive = ({ nodesWith }: Relative): boolean => nodesWith.size > 1
 
 const NOTHING_SAID: readonly number[] = [0]
 
-/** What each score that occurs is worth, by score. */
+/** Maps each raw score that occurs to its normalized, weighted value. */
 function worthOf({ plugin, weight, rated, nodesWith }: Relative, cluster: Cluster): readonly number[] {
   const worth: number[] = []
   const occurring = [...nodesWith.keys()]
@@ -186,7 +181,10 @@ function worthOf({ plugin, weight, rated, nodesWith }: Relative, cluster: Cluste
   return worth
 }
 
-/** The quick way is open if beside the nodes themselves no more decides than one count, and one plugin that is absolute. */
+/**
+ * The fast path supports per-node scores, at most one count-based scorer, and at most one normalized scorer, which must
+ * be absolute.
+ */
 function pickingFor(
   memory: Memory,
   incoming: Incoming,
@@ -206,7 +204,7 @@ function pickingFor(
   }
 }
 
-/** Where it matters to the Pod who is on other nodes, the plain judge is asked. */
+/** Falls back to the uncached evaluator if a cluster-scoped filter applies. */
 export function rememberingJudge(profile: Profile, incoming: Incoming, cluster: Cluster): Judge | Verdict {
   const { ofCluster } = dividedOf(profile)
   const filters = prepareFilters(ofCluster, incoming, cluster)

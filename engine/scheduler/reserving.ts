@@ -1,8 +1,9 @@
 /**
- * Between choosing a node and binding a Pod to it: volumes that are chosen with the node get their claims, others are made, and the Pod waits
- * until it has them all. Until the answers come the scheduler takes for written what it has asked to be written.
+ * Reserve and PreBind for volumes and devices: binds or provisions volumes, writes device allocations, and delays the
+ * Pod's binding until they are ready. Pending writes are assumed to have succeeded.
  *
- * Upstream: pkg/scheduler/schedule_one.go (bindingCycle), pkg/scheduler/framework/plugins/volumebinding/binder.go (BindPodVolumes)
+ * Upstream: pkg/scheduler/schedule_one.go (bindingCycle), pkg/scheduler/framework/plugins/volumebinding/binder.go
+ * (BindPodVolumes)
  */
 import { type Draft, type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
 import type { PersistentVolumeClaim, ResourceClaim } from '../api/types.generated.ts'
@@ -32,26 +33,26 @@ import { type OwnClaim, ownClaim, servedFor, storedClaim } from './plugins/serve
 import { type Arrangement, arrangementFor, isBound, SELECTED_NODE } from './plugins/volume-binding.ts'
 import type { Scheduler } from './slice.ts'
 
-/** An object as the scheduler wants it, made of the version that it names; or as it was stored. */
+/** An assumed object: the pending update, or the stored result once `isStored` is set. */
 interface Written {
   readonly resource: ResourceName
   readonly subresource?: 'status'
   readonly object: KubeObject
   readonly isStored?: true
-  /** The scheduler makes it itself: nobody else has heard of it yet. */
+  /** The scheduler creates this object, so it may not be in the informer cache yet. */
   readonly isOwn?: true
 }
 
-/** A node that a Pod will be bound to as soon as it has everything it needs there. */
+/** The PreBind state of an assumed Pod. */
 export interface Reservation {
   readonly node: string
   readonly since: Millis
   readonly written: readonly Written[]
-  /** What is told of the Pod's own claim: which container gets what of it. */
+  /** Maps containers to the requests of the extended resource claim. */
   readonly mappings?: OwnClaim['mappings']
-  /** The Pod is being bound, and what was written is kept in mind until everybody has heard of it. */
+  /** The binding was sent. The assumed objects are kept until the informer has caught up. */
   readonly isBinding?: true
-  /** When it is looked after next: an earlier alarm is of no account. */
+  /** The time of the next poll. Earlier timers are ignored. */
   readonly next: Millis
 }
 
@@ -59,7 +60,7 @@ const LOOKING: Millis = seconds(1)
 const LOOKING_FOR_DEVICES: Millis = seconds(5)
 const LONGEST: Millis = minutes(10)
 
-/** Keeps the reservation and sets the alarm for the next look at it. */
+/** Stores the reservation and schedules the next poll. */
 const looking = (
   slice: Scheduler,
   pod: Key,
@@ -76,7 +77,7 @@ const writtenFor = ({ bound, made }: Arrangement, node: string): readonly Writte
   ...made.map((claim) => ({ resource: 'persistentvolumeclaims', object: annotated(claim, [SELECTED_NODE], node) })),
 ]
 
-/** What is made gets its name when it is stored. */
+/** The API server generates the name. */
 function unnamed({ status: _, ...object }: ResourceClaim): Draft {
   const { name: __, uid: ___, ...metadata } = object.metadata
   return { ...object, metadata }
@@ -106,17 +107,17 @@ const hasVolumes = (pod: Pod, view: View): boolean => claimsOf(pod, view).every(
 const hasDevices = (pod: Pod, view: View): boolean =>
   deviceClaimsOf(pod, view).every((claim) => claim?.status?.allocation && isReservedFor(claim, pod))
 
-/** Those that it names, and the one that was made for it. */
+/** The Pod's ResourceClaims, including its extended resource claim. */
 const allClaimsOf = (pod: Pod, view: View): readonly ResourceClaim[] =>
   [...deviceClaimsOf(pod, view), storedClaim(pod, view)].flatMap((claim) => claim ?? [])
 
 const areReady = (pod: Pod, view: View): boolean => allClaimsOf(pod, view).every(isReady)
 
-/** Its volumes are bound, and its devices are kept for it and ready. */
+/** Whether the Pod's volumes are bound and its devices are reserved and ready. */
 const hasEverything = (pod: Pod, view: View): boolean =>
   hasVolumes(pod, view) && hasDevices(pod, view) && areReady(pod, view)
 
-/** A claim gets its devices when it is protected from being deleted with them. */
+/** A claim needs its finalizer before the allocation is written. */
 function writtenTo(claim: ResourceClaim): Written {
   if (!claim.metadata.uid) return { resource: DEVICE_CLAIMS, object: claim, isOwn: true }
   return isProtected(claim)
@@ -124,7 +125,7 @@ function writtenTo(claim: ResourceClaim): Written {
     : { resource: DEVICE_CLAIMS, object: protectedClaim(claim) }
 }
 
-/** Begins to get a Pod what it needs on its node; undefined if it has all of it. */
+/** Starts the writes that must precede binding. Returns undefined if there are none. */
 export function reserve(
   slice: Scheduler,
   { pod, key }: Incoming,
@@ -151,7 +152,7 @@ const forget = (slice: Scheduler, key: Key): Scheduler => ({
 const lostNode = ({ metadata, spec }: PersistentVolumeClaim): boolean =>
   !spec?.volumeName && metadata.annotations?.[SELECTED_NODE] === undefined
 
-/** Why waiting for volumes is in vain. */
+/** Returns the error if volume binding failed or timed out. */
 function whyNeverBound({ since, written }: Reservation, pod: Pod, view: View): string | undefined {
   const asked = new Set(written.map(({ object }) => object.metadata.uid))
   const claims = claimsOf(pod, view).flatMap(({ claim }) => claim ?? [])
@@ -171,18 +172,18 @@ function whyInVain(reservation: Reservation, pod: Pod, view: View): string | und
 
 const whileWaiting = (plugin: string, why: string): string => `running PreBind plugin "${plugin}": ${why}`
 
-/** It is told what was made for it, and bound. */
+/** Records the extended resource claim in the Pod's status, then binds the Pod. */
 function binding(pod: Pod, key: Key, { node, mappings }: Reservation, view: View): Orders {
   const own = mappings && storedClaim(pod, view)
   const extendedResourceClaimStatus = { requestMappings: mappings, resourceClaimName: own?.metadata.name }
   return [...(own ? [patchStatus(pod, { extendedResourceClaimStatus })] : []), bind(pod, key, node)]
 }
 
-/** The claim that is made for it has its devices. */
+/** Whether the extended resource claim, if any, is allocated. */
 const hasOwnClaim = ({ mappings }: Reservation, pod: Pod, view: View): boolean =>
   !mappings || storedClaim(pod, view)?.status?.allocation !== undefined
 
-/** Looks whether the Pod has everything by now. */
+/** Polls a reservation, and binds the Pod if it is ready. */
 export function reservationChecked(slice: Scheduler, key: Key, view: View): readonly [Scheduler, Orders] {
   const reservation = getSorted(slice.reservations, key)
   const pod = view.get<Pod>('pods', key)
@@ -206,7 +207,7 @@ const recordPending = (about: Pod, node: string): Orders[number] => ({
   message: `waiting for binding conditions for device on node ${node}`,
 })
 
-/** What is to be written after an answer, or what is stored for good. */
+/** Advances a pending write after a response: returns the next write, or marks it as stored. */
 function goOn(one: Written, answer: KubeObject): Written {
   const isAbout = isNew(one)
     ? answer.metadata.generateName === one.object.metadata.generateName
@@ -217,7 +218,7 @@ function goOn(one: Written, answer: KubeObject): Written {
   return { ...writtenTo({ ...answer, status } as ResourceClaim), ...(one.isOwn && { isOwn: true }) }
 }
 
-/** Devices are there as soon as it is written whose they are, if they need not be made ready; volumes take longer. */
+/** Devices without binding conditions are ready once the allocation is stored. Volumes are polled. */
 export function reservationAnswered(
   slice: Scheduler,
   key: Key,
@@ -253,7 +254,7 @@ function bindOrWait(
   return [waiting, [recordPending(pod, reservation.node), look]]
 }
 
-/** The Pod goes back to wait, and what it was promised is free again. */
+/** Unreserve: releases the reservation and requeues the Pod. */
 const giveUp = (slice: Scheduler, key: Key, why: string, view: View): readonly [Scheduler, Orders] =>
   bindingFailed(forget(slice, key), key, why, view)
 
@@ -267,7 +268,7 @@ export const reservationFailed = (
 
 const claimAt = ({ metadata: { namespace = '', name } }: KubeObject) => ({ resource: DEVICE_CLAIMS, namespace, name })
 
-/** A claim that was made in vain need not be kept. */
+/** Removes the finalizer from an unused extended resource claim and deletes it. */
 function withoutClaim(claim: ResourceClaim): Orders {
   const body = { ...claim, metadata: { ...claim.metadata, finalizers: [] } }
   return [
@@ -276,7 +277,7 @@ function withoutClaim(claim: ResourceClaim): Orders {
   ]
 }
 
-/** PostFilter: what is said of devices that were claimed in vain, and the claim that loses them. */
+/** PostFilter of DynamicResources: deletes or deallocates a claim that blocks the Pod. */
 export function giveBack(
   situation: Pick<Situation, 'snapshot' | 'view'>,
   pod: Pod,
@@ -293,7 +294,7 @@ export function giveBack(
   return { says: 'deallocation of ResourceClaim completed', orders }
 }
 
-/** The cluster as it will be when everything that was asked for is written. */
+/** Overlays the assumed objects on the informer cache (upstream's AssumeCache). */
 export function withReserved(view: View, reservations: Sorted<Reservation>): View {
   const all = sortedValues(reservations).flatMap(({ written }) => written)
   const renewed = <T extends KubeObject>(resource: ResourceName, stored: T): T => {

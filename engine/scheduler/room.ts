@@ -1,6 +1,6 @@
 /**
- * Room for a Pod that fits nowhere: others may have to leave for it. Mostly it is plain that this would not help, because no node would
- * do even if it were empty; who would have to leave otherwise is worked out in preemption.ts.
+ * The PostFilter entry point of DefaultPreemption. It returns early if every node's status is unresolvable, and
+ * otherwise runs preemption.ts.
  *
  * Upstream: pkg/scheduler/framework/preemption/preemption.go
  */

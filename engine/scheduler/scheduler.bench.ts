@@ -1,7 +1,7 @@
 /**
- * How long one Pod takes: `node engine/scheduler/scheduler.bench.ts [nodes] [pods] [deployments] [zones]`. The Pods of
- * some Deployments, taken in turn, arrive a thousand at a time, are placed and bound, and their bindings come back as
- * news. The little that is done here in the API server's place is counted too.
+ * Measures scheduling time per Pod: `node engine/scheduler/scheduler.bench.ts [nodes] [pods] [deployments] [zones]`.
+ * Pods of several Deployments arrive interleaved in batches of 1,000, and their bindings return as watch events. The
+ * total includes the stub API server.
  */
 import type { Key, KubeObject } from '../api/object.ts'
 import type { Change, View } from '../client/controller.ts'
@@ -60,7 +60,7 @@ const tolerations = ['not-ready', 'unreachable'].map((what) => ({
   tolerationSeconds: 300,
 }))
 
-/** What the Pods of each deployment have of its template. */
+/** The objects that the Pods of each Deployment share. */
 const templates = Array.from({ length: DEPLOYMENTS }, (_, owner) => ({
   labels: { app: `web-${owner}`, 'pod-template-hash': 'abc' },
   ownerReferences: [
@@ -69,7 +69,7 @@ const templates = Array.from({ length: DEPLOYMENTS }, (_, owner) => ({
   resources: { requests: { cpu: '100m', memory: `${100 + (owner % 7)}Mi` } },
 }))
 
-/** Each with containers of its own, since each mounts a token of its own. */
+/** Each Pod has its own containers, because each mounts its own token volume. */
 function podNumber(index: number): Pod {
   const owner = index % DEPLOYMENTS
   const { labels, ownerReferences, resources } = templates[owner]!
@@ -86,8 +86,6 @@ function podNumber(index: number): Pod {
     status: { phase: 'Pending' },
   }
 }
-
-// ---- as much of a cluster as is needed ----
 
 const objects = new Map<string, Map<Key, KubeObject>>(
   ['pods', 'nodes', 'replicasets.apps', 'services', 'namespaces'].map((resource) => [resource, new Map()]),
@@ -129,7 +127,7 @@ function deliver(changes: readonly Change[]): boolean {
   return orders.some(isTurn)
 }
 
-/** Lets the scheduler turn until nobody is in line. */
+/** Runs scheduling cycles until the queue is empty. */
 function turnAll(due: boolean): readonly Asked[] {
   const asked: Asked[] = []
   while (due) {
@@ -141,7 +139,7 @@ function turnAll(due: boolean): readonly Asked[] {
   return asked
 }
 
-/** Binds as was asked, and tells the scheduler that it was done. */
+/** Applies a binding and delivers the response. */
 function answer({ ask, tag = '' }: Asked): Change {
   const news = bound(`default/${ask.name}`, (ask.body as { readonly target: { readonly name: string } }).target.name)
   slice = scheduler(slice, { type: 'response/arrived', tag }, at)[0]

@@ -19,16 +19,16 @@ import { profileOf } from './waking.ts'
 
 type Fact = SchedulerFact | ClientFact
 
-/** A scheduler in a cluster that does at once whatever it asks. */
+/** Runs a scheduler against a fake API server that applies every request immediately. */
 class World {
   slice: Scheduler = newScheduler()
   now: Millis = 0
   agenda: Agenda<Fact> = emptyAgenda()
   readonly objects = new Map<string, KubeObject>()
   readonly said: string[] = []
-  /** Is asked to agree with every attempt. */
+  /** Called before every scheduling cycle. */
   check: (slice: Scheduler, view: View) => void = () => {}
-  /** Writes the slice down and reads it again before each fact. */
+  /** Round-trips the state through JSON before each fact. */
   forgetful = false
 
   view(): View {
@@ -229,7 +229,7 @@ const PLAIN_NODE: NodeWish = { cpu: 1, zone: 1, taint: 'none', cordoned: false, 
 const PLAIN_POD: PodWish = { app: 0, cpu: 700, priority: 0, tolerates: false, port: false, rule: 'none' }
 const LONER: PodWish = { ...PLAIN_POD, cpu: 0, rule: 'away' }
 
-/** One node is promised to p0, for whom p2 had to leave it, while p1 looks for another. */
+/** p0 preempts p2 and is nominated to its node, while p1 is still pending. */
 const PROMISED: readonly Act[] = [
   { does: 'pod', which: 0, wish: { ...LONER, priority: 10 } },
   { does: 'pod', which: 1, wish: LONER },

@@ -1,7 +1,6 @@
 /**
- * The scheduler gives each Pod a node. It takes one Pod after the other, asks the plugins, and tells the API server
- * where the Pod goes; until the answer comes it already counts the Pod as being there, so that the next one can be
- * placed at once.
+ * kube-scheduler. It schedules one Pod at a time and sends a Binding to the API server. The Pod is assumed to be on its
+ * node in the meantime, so the next cycle does not wait for the response.
  *
  * Upstream: pkg/scheduler
  */
@@ -29,21 +28,18 @@ type Step = readonly [Scheduler, Orders]
 
 export { newScheduler, type Scheduler } from './slice.ts'
 
-/** Of these resources it wants to hear. */
 export const SCHEDULER_WATCHES: readonly ResourceName[] = LEARNED
 
-/** It need not be told of anything else. */
+/** Other watch events need not be delivered. */
 export const isNewsToScheduler = isNews
 
 const NO_ORDERS: Orders = []
 
-/** How long one turn takes. */
+/** The simulated duration of one scheduling cycle. */
 const CYCLE: Millis = 1
 const BACKOFF_CLOCK: Millis = 1_000
 const WAITING_CLOCK: Millis = 30_000
 const LONGEST_WAIT: Millis = 300_000
-
-// ---- its own facts ----
 
 type Handle<Fact> = (slice: Scheduler, fact: Fact, at: AtClient) => Step
 
@@ -58,7 +54,10 @@ function requeueAll(slice: Scheduler, pods: readonly QueuedPod[], event: string,
 const flushBackoff: Handle<SchedulerFact> = (slice, _, at) =>
   requeueAll(slice, rested(slice.queue, backoffLimits(slice), at.now), 'BackoffComplete', at)
 
-/** What nobody has woken for five minutes is tried again; upstream does not trust its hints blindly either. */
+/**
+ * Retries Pods that have been unschedulable for five minutes, in case a queueing hint missed an event, as upstream
+ * does.
+ */
 const flushWaiting: Handle<SchedulerFact> = (slice, _, at) => {
   const forgotten = waitingPods(slice.queue).filter(({ since, held }) => !held && at.now - since > LONGEST_WAIT)
   return requeueAll(slice, forgotten, 'UnschedulableTimeout', at)
@@ -69,8 +68,6 @@ const OWN: Readonly<Record<Clock, Handle<SchedulerFact>>> = {
   'backoff/flushed': flushBackoff,
   'unschedulable/flushed': flushWaiting,
 }
-
-// ---- news and answers ----
 
 type Delivered = Extract<ClientFact, { type: 'changes/delivered' }>
 type Arrived = Extract<ClientFact, { type: 'response/arrived' }>
@@ -88,7 +85,7 @@ function bindingAnswered(slice: Scheduler, key: Key, { status }: Arrived, view: 
   return [slice, pod && node ? [recordScheduled(pod, node)] : NO_ORDERS]
 }
 
-/** What a Pod needs before it is bound was written, or not. */
+/** Handles the response to a PreBind write. */
 const reservationAnswered = (slice: Scheduler, key: Key, { status, object }: Arrived, view: View): Step =>
   isFailure(status)
     ? reservationFailed(slice, key, status.message ?? '', view)
@@ -103,17 +100,17 @@ const answer: Handle<Arrived> = (slice, fact, { view }) => {
     : evictionAnswered(slice, preemptor, view)
 }
 
-// ---- which facts it needs next ----
-
 const untilNext = (clock: Millis, now: Millis): Millis => clock - (now % clock)
 
-/** After as many turns as there is room for in a grain of time, it rests for all of them. */
+/** Runs a time quantum's worth of cycles at once, then sleeps for their total duration. */
 function rest({ queue: { lines }, snapshot }: Scheduler): Millis {
   const turns = grainOf(snapshot.facts.size) / CYCLE
   return (lines.active.size + lines.backoff.size) % turns === 0 ? turns * CYCLE : 0
 }
 
-/** Nobody ticks: a clock runs only while somebody waits for it. One that has just struck is set again, or stops. */
+/**
+ * A timer runs only while its queue has Pods. `fired` names the timer that just expired, which is restarted or stopped.
+ */
 export function withAlarms(step: Step, just: string, now: Millis): Step {
   const slice = step[0]
   const orders = step[1].slice()
@@ -138,7 +135,7 @@ function happen(slice: Scheduler, fact: SchedulerFact | ClientFact, at: AtClient
   return OWN[fact.type](slice, fact, at)
 }
 
-/** As long as the same Pods wait, the alarms are as they should be, unless one of them has just struck. */
+/** The timers need updating only if the queue changed or one of them fired. */
 export const scheduler: Component<Scheduler, SchedulerFact> = (slice, fact, at) => {
   const step = happen(slice, fact, at)
   return step[0].queue === slice.queue && !(fact.type in OWN) ? step : withAlarms(step, fact.type, at.now)

@@ -1,6 +1,5 @@
 /**
- * The amounts that scoring by resources works with: what would be requested of a node with the Pod on it, and what the
- * node has.
+ * The allocatable and requested amounts that resource-based Score plugins use.
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/resource_allocation.go
  */
@@ -11,11 +10,14 @@ const isCountedApart = (resource: string): boolean => resource === 'cpu' || reso
 
 const isOther = (resource: string): boolean => !isCountedApart(resource) && resource !== 'ephemeral-storage'
 
-/** What the node has of a resource; 0 where the resource does not count for this Pod. */
+/**
+ * The node's allocatable amount. It is 0 for a scalar resource that the Pod does not request, which excludes it from
+ * scoring.
+ */
 export const capacityFor = (pod: Amounts, resource: string, { facts }: Place): number =>
   amountOf(pod, resource) === 0 && isOther(resource) ? 0 : amountOf(facts.allocatable, resource)
 
-/** `counted` is what the Pods there count for cpu and memory; of everything else it is what they request. */
+/** CPU and memory come from `counted`; other resources from the actual requests. */
 export const takenOf = (resource: string, { usage }: Place, counted: Amounts): number =>
   amountOf(isCountedApart(resource) ? counted : usage.requests, resource)
 
@@ -24,7 +26,7 @@ interface Ignored {
   readonly ignoredResourceGroups?: readonly string[]
 }
 
-/** Extended resources that somebody else than the scheduler watches over. */
+/** Whether the configuration tells the scheduler to ignore this extended resource. */
 export function isLeftToOthers({ ignoredResources, ignoredResourceGroups }: Ignored, resource: string): boolean {
   if (!resource.includes('/')) return false
   const group = resource.slice(0, resource.indexOf('/'))

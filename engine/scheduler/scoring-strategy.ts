@@ -1,6 +1,6 @@
 /**
- * How full a node would be, turned into points: the emptier the better. A configuration may want it otherwise
- * (configured/scoring-strategies.ts).
+ * LeastAllocated, the default scoring strategy: emptier nodes score higher. The others are in
+ * configured/scoring-strategies.ts.
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/least_allocated.go
  */
@@ -13,13 +13,13 @@ export interface WeightedResource {
   readonly weight?: number
 }
 
-/** Points for one resource. */
+/** Scores one resource. */
 export type Rating = (requested: number, capacity: number) => number
 
 export const leastAllocated: Rating = (requested, capacity) =>
   requested > capacity ? 0 : Math.trunc(((capacity - requested) * 100) / capacity)
 
-/** The weighted mean of the points for each resource that the node has, with the Pod on it. */
+/** The weighted mean of the per-resource scores, with the Pod added to the node. */
 export type ResourceScorer = (pod: Amounts, place: Place) => number
 
 export const CPU_AND_MEMORY: readonly WeightedResource[] = [{ name: 'cpu' }, { name: 'memory' }]

@@ -1,6 +1,6 @@
 /**
- * One attempt to find a node: which nodes come into question, how many of them are looked at, which are feasible, and
- * which of those is best. Large clusters are not looked through; the search goes on where the last one ended.
+ * Finds feasible nodes and selects the best. In a large cluster the search stops early (`percentageOfNodesToScore`),
+ * and the next one resumes where it stopped.
  *
  * Upstream: pkg/scheduler/schedule_one.go
  */
@@ -13,7 +13,7 @@ import type { Profile } from './profile.ts'
 
 const FEWEST_TO_FIND = 100
 
-/** After how many feasible nodes the search stops. */
+/** The number of feasible nodes after which the search stops. */
 export function nodesToFind(percentage: number, nodes: number): number {
   if (nodes < FEWEST_TO_FIND) return nodes
   const share = percentage || Math.max(5, 50 - Math.trunc(nodes / 125))
@@ -21,12 +21,12 @@ export function nodesToFind(percentage: number, nodes: number): number {
 }
 
 export interface Found {
-  /** Slots, in the order in which they were found. */
+  /** Slots, in search order. */
   readonly feasible: readonly number[]
   readonly evaluated: number
 }
 
-/** The slots that come into question, if some plugin names them. */
+/** The candidate slots, if a PreFilterResult restricts them. */
 export function namedSlots({ snapshot }: Cluster, { filters }: Profile, incoming: Incoming): Int32Array | undefined {
   let names: readonly string[] | undefined
   for (const { only } of filters) {
@@ -40,8 +40,8 @@ const common = (some: readonly string[], others: readonly string[]): readonly st
   some.filter((name) => others.includes(name))
 
 /**
- * Goes round the candidates from `start` until one more than `enough` would be found: the search ends when it meets a
- * node that it no longer needs, so nodes refused just before it still count as evaluated.
+ * Searches from `start`, wrapping around, and stops at the first feasible node beyond `limit`. Nodes rejected just
+ * before that one still count as evaluated.
  */
 export function findFeasible(candidates: Int32Array, start: number, enough: number, verdict: Judge['verdict']): Found {
   const count = candidates.length
@@ -58,7 +58,7 @@ export function findFeasible(candidates: Int32Array, start: number, enough: numb
   return { feasible, evaluated: found + refused }
 }
 
-/** The slot of the best of several feasible nodes. A single one is not even scored. */
+/** Returns the slot of the best node. A single feasible node is not scored. */
 export function chooseBest({ scorers }: Profile, judge: Judge, feasible: readonly number[]): number {
   if (feasible.length === 1 || scorers.length === 0) return feasible[0]!
   return feasible[best(judge.totals(feasible), feasible.length)]!

@@ -1,6 +1,5 @@
 /**
- * The selectors of Services, by which the Pods of a workload are known to belong together although nobody wrote a
- * spreading rule.
+ * Service selectors, from which the default topology spread constraints derive a Pod's group.
  *
  * Upstream: pkg/scheduler/framework/plugins/helper/spread.go
  */
@@ -38,7 +37,7 @@ const hasAll = (wanted: Labels, labels: Labels): boolean => {
   return true
 }
 
-/** What the Services that send traffic to a Pod with these labels select, taken together. */
+/** Merges the selectors of all Services that select these labels. */
 export function serviceSelector(services: Services, namespace: string, labels: Labels): Selector {
   let merged: Labels = {}
   for (const wanted of servicesIn(services, namespace)) if (hasAll(wanted, labels)) merged = { ...merged, ...wanted }

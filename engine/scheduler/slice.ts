@@ -1,6 +1,4 @@
-/**
- * The scheduler's part of the world: what it knows, who waits, and what it has promised. Plain data.
- */
+/** The scheduler's serializable state: its cache, queue, nominations and reservations. */
 
 import type { Key } from '../api/object.ts'
 import { emptySorted, type Sorted } from '../std/sorted.ts'
@@ -15,7 +13,7 @@ import { type BackoffLimits, EMPTY_QUEUE, type Queue } from './queue.ts'
 import type { Reservation } from './reserving.ts'
 import type { Services } from './services.ts'
 
-/** Others are being made to leave for a Pod: all but the last one have been asked, and are awaited. */
+/** A preemption in progress. `awaited` counts the pending deletions, after which `last` is evicted. */
 export interface Eviction {
   readonly awaited: number
   readonly last: { readonly key: Key; readonly uid: string }
@@ -23,23 +21,23 @@ export interface Eviction {
 }
 
 export interface Scheduler {
-  /** Absent where nobody has told it anything: all defaults. */
+  /** Absent if the scheduler uses the defaults. */
   readonly configuration?: Configuration
   readonly snapshot: Snapshot
   readonly services: Services
   readonly queue: Queue
   readonly nominations: Nominations
-  /** Where in the order of nodes the next search begins. */
+  /** Index in the node order at which the next search starts. */
   readonly start: number
-  /** By the key of the Pod that others leave for. */
+  /** By preemptor key. */
   readonly evictions: Sorted<Eviction>
-  /** By the key of the Pod that will be bound when it has its volumes. */
+  /** Pods in PreBind, by key. */
   readonly reservations: Sorted<Reservation>
-  /** Some class of devices is known, which may serve what Pods want of nodes. */
+  /** A DeviceClass has been observed, so extended resources may be backed by DRA. */
   readonly classes?: true
-  /** What the Pod before has left for one just like it. */
+  /** The previous Pod's node ranking, for opportunistic batching. */
   readonly ranking?: Ranking
-  /** Which of its own facts are on their way. */
+  /** Which timers are pending. */
   readonly coming: Readonly<Record<Clock, boolean>>
 }
 

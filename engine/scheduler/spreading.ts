@@ -1,6 +1,6 @@
 /**
- * Spreading constraints made ready: which Pods each one counts, on which nodes, and what holds for Pods that have none
- * of their own.
+ * Builds a Pod's topology spread constraints, explicit or default: the Pods that each one counts, and the nodes that it
+ * considers.
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/common.go, plugins/helper/spread.go
  */
@@ -39,7 +39,7 @@ export interface Constraint {
 
 export type Mode = 'DoNotSchedule' | 'ScheduleAnyway'
 
-/** Soft: over nodes a little, over zones even less. */
+/** The system default constraints. */
 export const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
   { maxSkew: 3, topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway' },
   { maxSkew: 5, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' },
@@ -51,7 +51,7 @@ const labelsOf = ({ metadata }: Pod): Labels => metadata.labels ?? NO_LABELS
 
 const NOBODY: Description = { text: 'spread;nobody', fits: () => false }
 
-/** A selector of everything counts nothing, which is how upstream reads it. */
+/** An empty selector matches no Pods, as upstream. */
 function description(namespace: string, selector: Selector | undefined): Description {
   if (selector === undefined || selector.length === 0) return NOBODY
   const exact = selector.findLast(({ operator }) => operator === '=')
@@ -93,7 +93,7 @@ function constraintOf(
   }
 }
 
-/** The rule's own selector, narrowed to Pods that have the same value of `matchLabelKeys`. */
+/** The constraint's selector, narrowed by `matchLabelKeys`. */
 function ownSelector(pod: Pod, { labelSelector, matchLabelKeys }: TopologySpreadConstraint): Selector | undefined {
   const selector = selectorOf(labelSelector)
   const labels = labelsOf(pod)
@@ -104,7 +104,7 @@ function ownSelector(pod: Pod, { labelSelector, matchLabelKeys }: TopologySpread
 
 type Workload = KubeObject & { readonly spec?: { readonly selector?: LabelSelector | Labels } }
 
-/** Workloads whose Pods belong together. */
+/** The owner kinds whose selector is used for default spreading. */
 const WORKLOADS: Readonly<Record<string, string>> = {
   'v1/ReplicationController': 'replicationcontrollers',
   'apps/v1/ReplicaSet': 'replicasets.apps',
@@ -120,13 +120,12 @@ function workloadSelector(pod: Pod, written: Written): Selector {
   return isOld(pod) ? selectorOfLabels(written as Labels) : (selectorOf(written) ?? [])
 }
 
-/** The workload that a Pod belongs to. */
 interface Owner {
   readonly resource: string
   readonly key: Key
 }
 
-/** All Pods of a workload have the same list of owners. */
+/** All Pods of a workload share one `ownerReferences` array. */
 const ownerAmong = rememberedWhile(
   (owners: readonly OwnerReference[], namespace: string | undefined): Owner | undefined => {
     const owner = owners.find(({ controller }) => controller)
@@ -141,7 +140,7 @@ const ownerOf = ({ metadata: { ownerReferences, namespace } }: Pod): Owner | und
 const writtenBy = (owner: Owner | undefined, view: View): Written =>
   owner && view.get<Workload>(owner.resource, owner.key)?.spec?.selector
 
-/** Whatever tells that the Pods of a template belong together, beside their labels and Services. */
+/** The owner's selector, used as a cache key. */
 export function workloadBasis(pod: Pod, view: View): unknown {
   const owner = ownerOf(pod)
   return owner && (writtenBy(owner, view) ?? null)
@@ -150,7 +149,7 @@ export function workloadBasis(pod: Pod, view: View): unknown {
 const labelsNeeded = (rules: readonly TopologySpreadConstraint[]): readonly string[] =>
   rules.map(({ topologyKey }) => topologyKey)
 
-/** The Pod's own constraints of a mode; undefined if it has none of any mode. */
+/** The Pod's explicit constraints of one mode. Undefined if it has none of either mode. */
 export function ownConstraints(pod: Pod, mode: Mode): readonly Constraint[] | undefined {
   const all = pod.spec.topologySpreadConstraints ?? []
   if (all.length === 0) return undefined
@@ -160,13 +159,13 @@ export function ownConstraints(pod: Pod, mode: Mode): readonly Constraint[] | un
 
 const NO_CONSTRAINTS: readonly Constraint[] = []
 
-/** Constraints for Pods of one template, and what they followed from. */
+/** Cached default constraints for a Pod template, with their inputs. */
 interface Standing {
   readonly family: object
   readonly rules: readonly TopologySpreadConstraint[]
   readonly services: Services
   readonly owner: Owner | undefined
-  /** When all workloads of the owner's kind were looked at last. */
+  /** The version number of the owner's collection at the last check. */
   look: number
   readonly written: Written
   readonly constraints: readonly Constraint[]
@@ -176,13 +175,13 @@ const standings = forgetful<object, Standing>()
 
 let lastLook: { readonly version: object | undefined; readonly ordinal: number } = { version: undefined, ordinal: 0 }
 
-/** The same number for as long as the same version is looked at. Keeping the version itself would keep all that was in it. */
+/** Maps a collection version to a number, because retaining the version would keep all of its objects alive. */
 function lookAt(version: object | undefined): number {
   if (lastLook.version !== version) lastLook = { version, ordinal: lastLook.ordinal + 1 }
   return lastLook.ordinal
 }
 
-/** Whether nobody has changed by what the owner selects its Pods. Mostly no workload has changed at all. */
+/** Whether the owner's selector is unchanged. The lookup is skipped if its whole collection is unchanged. */
 function isStanding(standing: Standing, view: View): boolean {
   const { owner, look, written } = standing
   const version = owner && view.version?.(owner.resource)
@@ -191,7 +190,7 @@ function isStanding(standing: Standing, view: View): boolean {
   return writtenBy(owner, view) === written
 }
 
-/** Constraints from the configuration; none if nothing says which Pods belong together. */
+/** Applies the profile's default constraints. Returns none if no Service or owner selects the Pod. */
 export function defaultConstraints(
   pod: Pod,
   rules: readonly TopologySpreadConstraint[],

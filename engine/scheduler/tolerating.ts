@@ -1,8 +1,8 @@
 /**
- * Taints keep Pods away from nodes; tolerations say which taints a Pod does not mind.
+ * Matches tolerations against taints.
  *
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/helpers.go
- * Left out: the comparing operators Gt and Lt, which the API server refuses by default.
+ * Left out: the Gt and Lt operators, which the API server rejects by default.
  */
 import type { Taint, Toleration } from './objects.ts'
 
@@ -22,7 +22,7 @@ export const isTolerated = (taint: Taint, tolerations: readonly Toleration[] = N
 
 const forbids = ({ effect }: Taint): boolean => effect === 'NoSchedule' || effect === 'NoExecute'
 
-/** Whether a taint forbids the node to Pods with these tolerations. Taints that only advise do not. */
+/** Considers only NoSchedule and NoExecute taints. */
 export function hasUntolerated(taints: readonly Taint[], tolerations?: readonly Toleration[]): boolean {
   for (const taint of taints) if (forbids(taint) && !isTolerated(taint, tolerations)) return true
   return false

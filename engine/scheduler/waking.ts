@@ -1,6 +1,6 @@
 /**
- * Who is tried again when something happens. Each plugin that refused a waiting Pod is asked whether this may help; if
- * one says so, the Pod goes back into line, or into back-off if its last failure is too recent.
+ * Requeues unschedulable Pods on cluster events. If the queueing hint of any plugin that rejected a Pod matches the
+ * event, the Pod moves to the active queue, or to the backoff queue if it failed recently.
  *
  * Upstream: pkg/scheduler/backend/queue/scheduling_queue.go
  */
@@ -17,7 +17,7 @@ import { profilesOf } from './profiles.ts'
 import { isBackingOff, type Line, type Queue, type QueuedPod, waitingPods, withPod } from './queue.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
 
-/** For Pods that claim devices the profile has a plugin that looks after them; for all others there is nothing to look at. */
+/** The Pod's profile, with the full DynamicResources plugin if the Pod may need devices. */
 export function profileOf(
   { configuration, classes }: Pick<Scheduler, 'configuration' | 'classes'>,
   pod: Pod,
@@ -28,7 +28,7 @@ export function profileOf(
 
 const FOR_PREEMPTION = { plugin: DEFAULT_PREEMPTION, why: 'waiting for the preemption for this pod to be finished' }
 
-/** PreEnqueue: why a Pod may not be tried at all. */
+/** Returns the gating plugin and its reason, if the Pod is gated. */
 export function holdOn(slice: Scheduler, profile: Profile, pod: Pod, key: string, view: View): QueuedPod['held'] {
   for (const { name, holds } of profile.holding) {
     const why = holds!(pod, view)
@@ -37,12 +37,12 @@ export function holdOn(slice: Scheduler, profile: Profile, pod: Pod, key: string
   return hasSorted(slice.evictions, key) ? FOR_PREEMPTION : undefined
 }
 
-/** Takes `held` away where there is none: plain data has no undefined fields. */
+/** Omits `held` instead of setting it to undefined, to keep the state serializable. */
 function heldBy({ held: _, ...pod }: QueuedPod, held: QueuedPod['held']): QueuedPod {
   return held ? { ...pod, held } : pod
 }
 
-/** Puts a Pod back where it may be tried: in line, in back-off, or aside if it may not be tried at all. */
+/** Moves a Pod to the active or backoff queue, or leaves it in the unschedulable pool if it is gated. */
 export function requeue(slice: Scheduler, pod: QueuedPod, object: Pod, event: string, view: View): Queue {
   const limits = backoffLimits(slice)
   const profile = profileOf(slice, object)!
@@ -60,10 +60,10 @@ function wakes(plugin: AnyPlugin | undefined, news: News, pod: Pod, slice: Sched
   return plugin?.wakes?.(news, pod, { services: slice.services, view }) ?? false
 }
 
-/** Preemption holds a Pod until its victims are asked to go; that one of them is gone may be the end of it. */
+/** Preemption gates a Pod until its victims are deleted, so any Pod deletion may lift the gate. */
 const endsPreemption = ({ of, change }: News): boolean => of === 'AssignedPod' && change === 'Delete'
 
-/** Whether what happened is worth another attempt. A Pod that nobody refused is always worth one. */
+/** A Pod that no plugin rejected is always requeued. */
 export function isWorthwhile(
   slice: Scheduler,
   { refusedBy, held }: QueuedPod,
@@ -79,7 +79,7 @@ export function isWorthwhile(
   return refusedBy.length === 0 || refusedBy.some((name) => wakes(byName(name), event, pod, slice, view))
 }
 
-/** Something happened that may help Pods which wait aside. `mayHelp` narrows down whom. */
+/** Requeues the unschedulable Pods that the event may help. `preCheck` filters them first. */
 export function wake(
   slice: Scheduler,
   event: News,

@@ -1,7 +1,7 @@
 /**
- * `$(( … ))`: whole numbers, with C's operators, assignments to variables, and names that stand for their values.
+ * Arithmetic expansion, `$(( … ))`: integers with C operators, variables and assignments.
  *
- * Left out: numbers beyond 2^53, other bases than 8, 10 and 16.
+ * Left out: numbers beyond 2^53, bases other than 8, 10 and 16.
  */
 
 export interface Names {
@@ -36,7 +36,7 @@ function tokensOf(text: string): string[] {
   return tokens
 }
 
-/** From what binds least to what binds most. */
+/** Binary operators, from the lowest to the highest precedence. */
 const LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -148,7 +148,7 @@ function expression(cursor: Cursor): number {
   return value !== 0 ? yes : no
 }
 
-/** The value, or what is wrong with the expression. */
+/** Returns the value or an error. */
 export function evaluate(text: string, names: Names): number | ArithmeticProblem {
   try {
     const cursor: Cursor = { tokens: tokensOf(text), at: 0, names }

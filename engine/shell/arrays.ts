@@ -1,8 +1,8 @@
 /**
- * Arrays of bash. Each element is a variable by itself, `name[2]`, so it is copied and kept like all others; the array's own name only says
- * what kind it is.
+ * Bash arrays. Each element is stored as its own variable (`name[2]`), so it is copied and saved like any other. The
+ * variable `name` records only the kind of array.
  *
- * Left out: arrays that are local to a function keep the elements that they had outside.
+ * Left out: function-local arrays; they keep the elements of the outer array.
  */
 import type { Variable } from './state.ts'
 
@@ -12,7 +12,7 @@ export type Elements = readonly (readonly [key: string, value: string])[]
 
 const elementName = (name: string, key: string | number): string => `${name}[${key}]`
 
-/** In order. What is no array is like one with a single element. */
+/** Returns the elements in order. A scalar behaves like an array with one element. */
 export function elementsOf(variables: Variables, name: string): Elements {
   const own = variables[name]
   if (!own) return []
@@ -23,11 +23,11 @@ export function elementsOf(variables: Variables, name: string): Elements {
   return own.array === 'keyed' ? found : found.toSorted(([a], [b]) => Number(a) - Number(b))
 }
 
-/** What a variable says when no element is named: the first. */
+/** The value of a variable without a subscript: for an array, element 0. */
 export const valueOf = (variables: Variables, name: string): string | undefined =>
   variables[variables[name]?.array ? elementName(name, 0) : name]?.value
 
-/** The key that is meant between the brackets: a name, or a number to be worked out, which may count from the end. */
+/** Evaluates a subscript: a string key, or an arithmetic index that may be negative. */
 export function keyOf(variables: Variables, name: string, index: string, calculate: (text: string) => number): string {
   if (variables[name]?.array === 'keyed') return index
   const number = calculate(index)
@@ -50,7 +50,7 @@ const without = (variables: Variables, name: string): Variables =>
 
 const NAMED = /^\[([^\]]+)\]=(.*)$/s
 
-/** `name=(a b)`, `name=([x]=a [y]=b)` and, behind those that there are, `name+=(c)`. */
+/** Assigns `name=(a b)` or `name=([x]=a [y]=b)`, or appends with `name+=(c)`. */
 export function withList(
   variables: Variables,
   name: string,

@@ -1,8 +1,8 @@
 /**
- * Commands that change the shell itself, and so cannot be programs of their own. Each gets the task it runs in and says its exit
- * code, or undefined when it has put something on the stack that will.
+ * The shell builtins. Each receives its task and returns an exit code, or undefined if it pushed a frame that will
+ * produce one.
  *
- * Left out: getopts, ulimit, umask, fc, bg and fg (a job cannot be brought back to the front); an alias is a function of its words.
+ * Left out: getopts, ulimit, umask, fc, bg, fg. Aliases are implemented as functions.
  */
 import { evaluate } from './arithmetic.ts'
 import { withList } from './arrays.ts'
@@ -106,12 +106,12 @@ const OPTIONS: Readonly<Record<string, keyof ShellOptions>> = {
 
 const NAMES: ReadonlySet<string> = new Set<keyof ShellOptions>([...Object.values(OPTIONS), 'pipefail'])
 
-/** They change how people work with jobs and names, and nothing that a script prints. */
+/** Options that are accepted and ignored, because they do not affect a script's output. */
 const WITHOUT_EFFECT = /^([bhmB]|notify|hashall|monitor|braceexpand|posix)$/
 
 const UNMODELLED = /^([fnvCET]|noglob|noexec|verbose|noclobber|errtrace|functrace)$/
 
-/** Undefined when all is well. */
+/** Returns an error message, or undefined on success. */
 function setOption(task: Task, name: string, on: boolean): string | undefined {
   if (NAMES.has(name)) task.scope.options = { ...task.scope.options, [name]: on }
   else if (UNMODELLED.test(name)) return `kubefold does not model the option ${name}`
@@ -145,7 +145,7 @@ const shift: Builtin = (_work, task, [count = '1']) => {
 
 const isLoop = (frame: Task['frames'][number]): boolean => frame.is === 'while' || frame.is === 'for'
 
-/** Leaves loops: `break` takes the loop away too, `continue` leaves it to go on. */
+/** Unwinds frames for `break`, which pops the loop, and `continue`, which keeps it. */
 const leaveLoop =
   (whole: boolean): Builtin =>
   (work, task, [levels = '1']) => {
@@ -232,7 +232,7 @@ const printf: Builtin = (work, task, [format, ...args]) => {
   return problem ? 1 : 0
 }
 
-/** Where a program is: in the first directory of the PATH that has it. */
+/** Finds a program in the first PATH directory that has it. */
 function programPath({ host }: Work, { scope }: Task, name: string): string | undefined {
   if (!host.command(name) && BUILTINS[name] !== nested) return undefined
   const places = (scope.variables.PATH?.value ?? '').split(':').map((at) => `${at}/${name}`)
@@ -275,7 +275,7 @@ function startWithout(
   work.startCommand(work, task, args, assignments)
 }
 
-/** No program stands in two places, so `-a` finds no more. */
+/** `-a` is accepted and changes nothing, because each program has one location. */
 const which: Builtin = (work, task, args) => {
   const unknown = args.find((arg) => arg.startsWith('-') && arg !== '-a')
   if (unknown) {
@@ -287,7 +287,7 @@ const which: Builtin = (work, task, args) => {
   return found.includes(undefined) ? 1 : 0
 }
 
-/** `alias k=kubectl`. What calls itself by its own name means the program. */
+/** `alias k=kubectl`. An alias that starts with its own name runs the program instead of recursing. */
 const alias: Builtin = (work, task, args) => {
   const all = task.scope.aliases ?? {}
   const show = (name: string): void => void write(work, task, 1, `alias ${name}='${all[name]}'\n`)
@@ -314,7 +314,7 @@ const unalias: Builtin = (work, task, args) => {
   return unset(work, task, args, {})
 }
 
-/** `%1`, or the number of a process. */
+/** Resolves a job spec (`%1`) or a PID to a task ID. */
 const taskNamed = (work: Work, word: string): number =>
   word.startsWith('%') ? (jobsOf(work)[Number(word.slice(1)) - 1]?.id ?? -1) : Number(word) - 1000
 
@@ -349,7 +349,7 @@ function signalIn(args: readonly string[]): string {
   return `SIG${SIGNALS[name] ?? name}`
 }
 
-/** `kill -0` sends nothing: it asks whether the process is there. */
+/** `kill -0` sends no signal and only checks that the process exists. */
 const PROBE = 'SIG0'
 
 const MODELLED_SIGNALS = [PROBE, ...Object.values(SIGNALS).map((name) => `SIG${name}`)]
@@ -366,7 +366,7 @@ const kill: Builtin = (work, task, args) => {
   return absent.length > 0 ? 1 : 0
 }
 
-/** False when there is no such process. */
+/** Returns false if there is no such process. */
 function isSignalled(work: Work, task: Task, target: string, signal: string): boolean {
   const id = taskNamed(work, target)
   const job = id === task.id ? undefined : work.tasks.get(id)
@@ -394,7 +394,7 @@ const letNumbers: Builtin = (work, task, args) => {
   return 1
 }
 
-/** What a shell runs that was given no script. */
+/** The script of a nested shell that reads its commands from stdin. */
 const WHAT_IS_READ = 'eval "$(cat)"'
 
 function scriptFor(work: Work, task: Task, { from, rest: [first = ''] }: Invocation): string | FileFailure {
@@ -404,7 +404,7 @@ function scriptFor(work: Work, task: Task, { from, rest: [first = ''] }: Invocat
   return isTyped ? { failure: 'nested interactive shells are not supported: pass -c SCRIPT or a file' } : WHAT_IS_READ
 }
 
-/** `sh -c`, `bash script`, `… | sh`: a shell in a shell. */
+/** Starts a child shell: `sh -c`, `bash script`, `… | sh`. */
 const nested: Builtin = (work, task, args, assignments) => {
   const invocation = readInvocation(args)
   const { prelude, from, rest, unknown } = invocation
@@ -431,7 +431,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   false: () => 1,
   '.': source,
   source,
-  /** Whoever sits at this terminal has words completed anyway, behind aliases too. */
+  /** Does nothing, because the terminal always completes commands, including aliases. */
   complete: () => 0,
   cd,
   export: declare(true),
@@ -447,7 +447,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   return: returnFrom,
   exit,
   eval: (work, task, args) => runText(work, task, args.join(' ')),
-  /** What would have come after it never does. */
+  /** Discards the remaining frames, so that nothing runs after the command. */
   exec: (work, task, args, assignments) => {
     if (args.length === 0) return 0
     task.frames = []

@@ -1,25 +1,28 @@
 /**
- * What a command of the shell is: `grep`, `sleep`, `kubectl`. A pure function of its state and of one thing that happens to it, so
- * that a command which waits (for input, for time, for a Pod) is plain data while it waits.
+ * The interface of a shell command such as `grep`, `sleep` or `kubectl`. A command is a pure function of its state and
+ * one input event, so a blocked command (waiting for input, a timer or a Pod) is serializable.
  */
 import type { Draw } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
 
-/** Of what a link leads to; one that leads nowhere is itself. */
+/** Describes the target of a symlink, or the link itself if it is dangling. */
 export interface FileStat {
   readonly kind: 'file' | 'directory' | 'link'
   readonly mode: number
   readonly size: number
   readonly modified: Millis
   readonly owner?: string
-  /** Where it leads, if it is a link. */
+  /** The symlink target, if the path is a symlink. */
   readonly target?: string
 }
 
-/** What it is itself, whatever it leads to. */
+/** The file type without following symlinks. */
 export const ownKind = ({ kind, target }: FileStat): FileStat['kind'] => (target === undefined ? kind : 'link')
 
-/** Files as a shell needs them. Paths are absolute. A failure is the text behind the colon: `No such file or directory`. */
+/**
+ * The shell's file system interface. Paths are absolute. A failure is an errno message such as `No such file or
+ * directory`.
+ */
 export interface ShellFiles {
   readonly read: (path: string) => string | FileFailure
   readonly write: (path: string, text: string) => FileFailure | undefined
@@ -29,7 +32,7 @@ export interface ShellFiles {
   readonly link?: (path: string, target: string) => FileFailure | undefined
   readonly remove: (path: string) => FileFailure | undefined
   readonly chmod?: (path: string, mode: number) => FileFailure | undefined
-  /** What is undefined stays as it is. */
+  /** An undefined ID is left unchanged. */
   readonly chown?: (path: string, uid?: number, gid?: number) => FileFailure | undefined
 }
 
@@ -42,40 +45,40 @@ export const isFileFailure = (value: unknown): value is FileFailure =>
 
 export type CommandInput =
   | { readonly type: 'start' }
-  /** Text came on standard input; `end` when no more will. Only after the command said that it reads. */
+  /** Data on stdin; `end` marks EOF. Delivered only after the command has set `reads`. */
   | { readonly type: 'input'; readonly text: string; readonly end: boolean }
   | { readonly type: 'woke' }
-  /** A command it ran has ended; what that printed, when it was captured. */
+  /** A child command has exited. `output` is its stdout, if it was captured. */
   | { readonly type: 'ended'; readonly code: number; readonly output: string }
-  /** Ctrl-C, or the end of what it was writing to. */
+  /** Ctrl-C, termination or a closed output pipe. */
   | { readonly type: 'signal'; readonly signal: 'SIGINT' | 'SIGTERM' | 'SIGPIPE' }
 
 export interface CommandOutput {
   readonly stdout?: string
   readonly stderr?: string
-  /** What went wrong was said before the rest. */
+  /** stderr is written before stdout. */
   readonly errorsFirst?: true
-  /** Ends the command. */
+  /** Exits with this code. */
   readonly exit?: number
-  /** It waits for standard input. */
+  /** Blocks until stdin has data. */
   readonly reads?: boolean
-  /** It waits until then. */
+  /** Sleeps until this time. */
   readonly wakeAt?: Millis
   /**
-   * Runs another command with its own input and output; `capture` keeps what that prints. With `wakeAt` it is ended then. Nothing is
-   * said of one that `mayBeMissing`: it ends with 127.
+   * Runs a child command; `capture` collects its stdout. With `wakeAt`, the child is killed at that time. With
+   * `mayBeMissing`, an unknown command exits with 127 and prints no error.
    */
   readonly runs?: {
     readonly argv: readonly string[]
     readonly capture?: boolean
     readonly input?: string
     readonly mayBeMissing?: boolean
-    /** All that it knows; what the command that runs it knows when not given. */
+    /** The child's complete environment; inherited if omitted. */
     readonly environment?: Readonly<Record<string, string>>
   }
 }
 
-/** What a command may borrow while it handles one input. */
+/** The system interface available to a command while it handles one input. */
 export interface CommandHost {
   readonly argv: readonly string[]
   readonly environment: Readonly<Record<string, string>>
@@ -83,13 +86,13 @@ export interface CommandHost {
   readonly files: ShellFiles
   readonly now: () => Millis
   readonly draw: Draw
-  /** Standard input is a person. */
+  /** Whether stdin and stdout are a TTY. */
   readonly isTerminal: { readonly input: boolean; readonly output: boolean }
   readonly columns: number
   readonly rows: number
 }
 
-/** `State` is plain data. */
+/** `State` must be serializable. */
 export interface Command<State = unknown> {
   readonly run: (state: State | undefined, input: CommandInput, host: CommandHost) => readonly [State, CommandOutput]
   /** One line for `help`. */
@@ -110,13 +113,13 @@ const outputOf = ({ out, err, code, errorsFirst }: Finished): CommandOutput => (
   exit: code ?? 0,
 })
 
-/** A command that does all it does at once, and reads no input. */
+/** Builds a command that completes immediately and does not read stdin. */
 export const atOnce = (run: (host: CommandHost) => Finished, about?: string): Command => ({
   run: (_state, _input, host) => [null, outputOf(run(host))],
   ...(about && { about }),
 })
 
-/** A command that lets another one run, and ends as that does; or does what it does at once. */
+/** Builds a command that either runs a child and exits with its code, or completes immediately. */
 export const handingOver = (run: (host: CommandHost) => CommandOutput, about: string): Command => ({
   about,
   run: (_state, input, host) => {
@@ -125,7 +128,7 @@ export const handingOver = (run: (host: CommandHost) => CommandOutput, about: st
   },
 })
 
-/** A command that reads all of its input first, when `needsInput` says so. */
+/** Builds a command that first reads stdin to EOF if `needsInput` returns true. */
 export const afterInput = (
   needsInput: (host: CommandHost) => boolean,
   run: (input: string, host: CommandHost) => Finished,
@@ -140,7 +143,7 @@ export const afterInput = (
   ...(about && { about }),
 })
 
-/** `a/../b` from a directory, as an absolute path. */
+/** Resolves a path such as `a/../b` against a directory. */
 export function absolutePath(directory: string, path: string): string {
   const parts: string[] = []
   for (const part of (path.startsWith('/') ? path : `${directory}/${path}`).split('/')) {

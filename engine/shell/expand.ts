@@ -1,6 +1,6 @@
 /**
- * Words made into arguments: parameters, command substitutions (already run, their output in order), arithmetic, then splitting
- * of what was not quoted, then file names.
+ * Word expansion: parameters, command substitutions (whose output was collected beforehand), arithmetic, field
+ * splitting of unquoted text, and globbing.
  */
 import { evaluate } from './arithmetic.ts'
 import type { Elements } from './arrays.ts'
@@ -8,17 +8,17 @@ import { absolutePath, isFileFailure, type ShellFiles } from './command.ts'
 import { matchesPattern, patternSource, replacePattern, withoutPrefix, withoutSuffix } from './pattern.ts'
 import type { Operation, Script, Word, WordPart } from './syntax.ts'
 
-/** What expansion may look at and change. */
+/** The shell state that expansion reads and modifies. */
 export interface Expansion {
   readonly get: (name: string) => string | undefined
   readonly set: (name: string, value: string) => void
   readonly elements: (name: string) => Elements
-  /** The key that is meant by what stands between the brackets. */
+  /** Evaluates an array subscript. */
   readonly keyOf: (name: string, index: string) => string
   readonly positional: readonly string[]
-  /** Output of the word's command substitutions, in the order in which they stand. */
+  /** The outputs of the command substitutions, in source order. */
   readonly outputs: string[]
-  /** How many of them were put into files. */
+  /** The number of process substitutions written to /dev/fd so far. */
   filesMade: number
   readonly files: ShellFiles
   readonly directory: string
@@ -40,7 +40,7 @@ function substitutionsInPart(part: WordPart): readonly Script[] {
   return substitutionsIn([index, operation?.word ?? [], operation?.second ?? []])
 }
 
-/** A letter run with one quoting; `field` begins a new argument. */
+/** A run of characters with the same quoting. `splits` marks it for field splitting. */
 interface Piece {
   readonly text: string
   readonly quoted: boolean
@@ -59,7 +59,7 @@ function plain(word: Word, expansion: Expansion): string {
     .join('')
 }
 
-/** The text of a word that is not split: an assignment, a redirect's target, a `case` subject. */
+/** Expands a word without field splitting: an assignment value, a redirection target, a `case` subject. */
 export const expandText = (word: Word, expansion: Expansion): string =>
   withHome(plain(word, expansion), word, expansion)
 
@@ -136,10 +136,10 @@ function calculate(text: string, expansion: Expansion): number {
   throw { expansion: value.arithmetic } satisfies ExpansionProblem
 }
 
-/** The highest of the descriptors that bash leaves to others. */
+/** bash numbers process substitutions downward from this descriptor. */
 const FIRST_DESCRIPTOR = 63
 
-/** Where a command finds what another one has printed. */
+/** Writes the output of a process substitution to /dev/fd and returns the path. */
 function fileWith(text: string, expansion: Expansion): string {
   const path = `/dev/fd/${FIRST_DESCRIPTOR - expansion.filesMade++}`
   for (const directory of ['/dev', '/dev/fd']) expansion.files.makeDirectory(directory)
@@ -147,7 +147,7 @@ function fileWith(text: string, expansion: Expansion): string {
   return path
 }
 
-/** All elements of an array, or their keys, each as an argument of its own; and how many there are. */
+/** Expands `${name[@]}` to the array's values, keys, count or a slice. */
 function allElements(part: Parameter, expansion: Expansion): readonly string[] {
   const { name, operation, keys } = part
   const texts = expansion.elements(name).map(([key, value]) => (keys ? key : value))
@@ -196,11 +196,11 @@ function piecesOf(part: WordPart, expansion: Expansion): readonly Piece[] {
   }
 }
 
-/** An argument in the making: its letters, and which of them were quoted. */
+/** A field under construction, with a quoting flag for each character. */
 interface Field {
   text: string
   quoted: boolean[]
-  /** Something was there, if only `""`. */
+  /** Whether the field exists, even if it is only `""`. */
   present: boolean
 }
 
@@ -237,7 +237,7 @@ function appendSplit(fields: Field[], text: string): void {
 const hasPattern = (field: Field): boolean =>
   [...field.text].some((letter, index) => '*?['.includes(letter) && !field.quoted[index])
 
-/** The files a pattern names, in order; the pattern itself when there are none. */
+/** Expands a glob to sorted paths, or to the pattern itself if nothing matches. */
 function filesOf(field: Field, expansion: Expansion): readonly string[] {
   if (!hasPattern(field)) return [field.text]
   const parts = field.text.split('/')
@@ -267,7 +267,10 @@ function matchesIn(path: string, part: string, quoted: readonly boolean[], expan
 const RANGE = /^(-?\d+|[a-zA-Z])\.\.(-?\d+|[a-zA-Z])(?:\.\.(-?\d+))?$/
 const BRACES = /^(.*?)\{([^{}]*,[^{}]*|(?:-?\d+\.\.-?\d+|[a-zA-Z]\.\.[a-zA-Z])(?:\.\.-?\d+)?)\}(.*)$/s
 
-/** `a{b,c}d`, `{1..3}` and `{a..e..2}`, before anything else is expanded; only in words without quotes or expansions. */
+/**
+ * Brace expansion (`a{b,c}d`, `{1..3}`, `{a..e..2}`). It runs first, and only on words without quotes or other
+ * expansions.
+ */
 function braceWords(word: Word): readonly Word[] {
   const [only, ...more] = word
   if (only?.is !== 'text' || only.quoted || more.length > 0) return [word]
@@ -294,7 +297,7 @@ function choices(inside: string): readonly string[] {
   })
 }
 
-/** The arguments that words come to. */
+/** Expands words to arguments. */
 export const expandWords = (words: readonly Word[], expansion: Expansion): readonly string[] =>
   words
     .flatMap(braceWords)
@@ -308,7 +311,7 @@ function homed(field: Field, word: Word, expansion: Expansion): Partial<Field> {
   return { text, quoted: Array.from({ length: text.length }, () => true) }
 }
 
-/** A pattern with its quoted letters standing for themselves, as a regular expression source. */
+/** Expands a pattern to a regular expression source. Quoted characters are literal. */
 export function expandPattern(word: Word, expansion: Expansion): string {
   const [field = newField()] = [mergedField(word, expansion)]
   return `^${patternSource(field.text, field.quoted)}$`

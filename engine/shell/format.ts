@@ -1,4 +1,4 @@
-/** `printf` and `echo -e`: texts with places to fill in. The format is used again while arguments are left. */
+/** Formatting for `printf` and `echo -e`. The format is reused until all arguments are consumed. */
 
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',

@@ -1,15 +1,16 @@
 /**
- * How a shell is asked for: `bash -euo pipefail -c SCRIPT NAME ARGUMENT…`, `sh -x FILE ARGUMENT…`, `… | sh -s -- ARGUMENT…`.
+ * Parses a shell's command line: `bash -euo pipefail -c SCRIPT NAME ARGUMENT…`, `sh -x FILE ARGUMENT…`, `… | sh -s --
+ * ARGUMENT…`.
  *
- * Left out: profiles, which `-l` would read: there are none.
+ * Left out: profile files; `-l` has no effect.
  */
 export interface Invocation {
-  /** Comes before the script, and sets the options that were given. */
+  /** A `set` command that applies the options before the script runs. */
   readonly prelude: string
-  /** Where the script is: the first word of the rest, the file of that name, or what can be read. */
+  /** The source of the script: the first operand (`-c`), the file that it names, or stdin. */
   readonly from: 'word' | 'file' | 'input'
   readonly rest: readonly string[]
-  /** A letter that no shell knows. */
+  /** The first invalid option. */
   readonly unknown?: string
 }
 
@@ -18,7 +19,7 @@ const KNOWN = /^[abcefhiklmnoprstuvxBCDEHOPT]$/
 /** `-euo pipefail` */
 const takesName = (option = ''): boolean => /^[-+]\w*o$/.test(option)
 
-/** Other letters say where the script comes from and who types, not how it runs. */
+/** The options to pass to `set`. `-c`, `-i`, `-l` and `-s` apply only to startup. */
 function settingsIn(options: readonly string[]): readonly string[] {
   return options.flatMap((option, at) => {
     if (takesName(options[at - 1])) return [option]

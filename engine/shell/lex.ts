@@ -1,6 +1,6 @@
 /**
- * The letters of a script made into words, operators and line ends. Words keep what was quoted, because that decides what is
- * split and what is matched against file names.
+ * The shell tokenizer: words, operators and newlines. Words record which parts were quoted, because quoting controls
+ * field splitting and globbing.
  */
 import type { Operation, Script, Word, WordPart } from './syntax.ts'
 
@@ -16,7 +16,7 @@ export type Token =
   | { readonly is: 'newline'; readonly at: number; readonly line: number }
   | { readonly is: 'end'; readonly at: number; readonly line: number }
 
-/** Thrown inside the lexer and parser only, and caught at their door. */
+/** Thrown by the lexer and parser, and caught in `parseScript`. */
 export const INCOMPLETE = { incomplete: true } as const
 export interface SyntaxProblem {
   readonly problem: string
@@ -77,7 +77,7 @@ function matchAt(pattern: RegExp, reader: Reader): string {
   return pattern.exec(reader.text)?.[0] ?? ''
 }
 
-/** Adds text to the last piece when it is of the same kind. */
+/** Appends text, merging it with the previous part if the quoting is the same. */
 function addText(parts: WordPart[], text: string, quoted: boolean): void {
   const last = parts.at(-1)
   if (last?.is === 'text' && last.quoted === quoted) parts[parts.length - 1] = { ...last, text: last.text + text }
@@ -151,7 +151,7 @@ function readEscapeInQuotes(reader: Reader, parts: WordPart[], inDoubleQuotes: b
   }
 }
 
-/** The index of the bracket that closes the one before `from`, minding quotes; throws when there is none. */
+/** Finds the matching closing bracket, skipping quoted text. Throws INCOMPLETE if there is none. */
 function closing(text: string, from: number, open: string, close: string): number {
   let depth = 1
   for (let i = from; i < text.length; i++) {
@@ -173,7 +173,7 @@ function skipQuoted(text: string, from: number): number {
   throw INCOMPLETE
 }
 
-/** `$(<FILE)` is what is in that file. */
+/** Parses the body of a substitution. `$(<FILE)` is rewritten to `cat <FILE`. */
 function scriptOf(parseScript: ScriptParser, text: string): Script {
   const parsed = parseScript(text.replace(/^\s*<(?![<(])/, 'cat <'))
   if ('error' in parsed) throw syntaxProblem(parsed.error)
@@ -181,7 +181,7 @@ function scriptOf(parseScript: ScriptParser, text: string): Script {
   return parsed.script
 }
 
-/** Something that begins with `$` or a back-quote. */
+/** Reads an expansion that starts with `$` or a backquote. */
 function readExpansion(reader: Reader, parts: WordPart[], quoted: boolean): void {
   if (peek(reader) === '`') return readBackQuoted(reader, parts, quoted)
   if (startsWith(reader, '$((')) return readArithmetic(reader, parts, quoted)
@@ -223,14 +223,14 @@ function readArithmetic(reader: Reader, parts: WordPart[], quoted: boolean): voi
   reader.at = end + 2
 }
 
-/** A text in which only expansions are special, as in a here-document. */
+/** Parses text in which only expansions are special, as in a here-document. */
 export function quotedWord(parseScript: ScriptParser, text: string): Word {
   const parts: WordPart[] = []
   readUntil({ text, at: 0, line: 1, parseScript }, parts, '', false)
   return parts
 }
 
-/** A word that stands alone as text: the part behind `:-` in a parameter. */
+/** Parses the operand of a parameter expansion, such as the text after `:-`. */
 function innerWord(parseScript: ScriptParser, text: string, quoted: boolean): Word {
   if (quoted) return quotedWord(parseScript, text)
   const reader = { text, at: 0, line: 1, parseScript }
@@ -291,7 +291,7 @@ function readBraced(reader: Reader, parts: WordPart[], quoted: boolean): void {
 
 const LENGTH: Operation = { kind: 'length', colon: false, word: [] }
 
-/** One piece of an unquoted word. */
+/** Reads one part of an unquoted word. */
 function readPart(reader: Reader, parts: WordPart[]): void {
   const letter = peek(reader)
   if (letter === "'") return readSingleQuoted(reader, parts)
@@ -329,7 +329,7 @@ function skipBlank(reader: Reader): void {
   }
 }
 
-/** Reads the here-documents that were announced on the line that just ended. */
+/** Reads the bodies of the here-documents that were started on the previous line. */
 function readHereDocuments(reader: Reader, pending: Pending[], tokens: Token[]): void {
   for (const { token, end, stripTabs, quoted } of pending.splice(0)) {
     const lines: string[] = []
@@ -370,7 +370,7 @@ function noteHereDocument(tokens: readonly Token[], pending: Pending[]): void {
   pending.push({ token: tokens.length - 1, end: plainText(last.word), stripTabs: operator.text === '<<-', quoted })
 }
 
-/** The tokens of a script; throws INCOMPLETE or a SyntaxProblem. */
+/** Tokenizes a script. Throws INCOMPLETE or a ShellSyntaxError. */
 export function tokensOf(parseScript: ScriptParser, text: string): readonly Token[] {
   const reader: Reader = { text, at: 0, line: 1, parseScript }
   const tokens: Token[] = []

@@ -1,6 +1,4 @@
-/**
- * Words and operators made into commands, pipelines and loops, by descent: each function reads one construct of the grammar.
- */
+/** A recursive-descent parser for shell scripts, with one function per grammar construct. */
 import { INCOMPLETE, quotedWord, type SyntaxProblem, syntaxProblem, type Token, tokensOf } from './lex.ts'
 import type { Assignment, Item, Node, Parsed, Pipeline, Redirect, Script, Word } from './syntax.ts'
 
@@ -14,7 +12,7 @@ const now = (cursor: Cursor): Token => cursor.tokens[cursor.at]!
 
 const isOperator = (token: Token, text: string): boolean => token.is === 'operator' && token.text === text
 
-/** A word that was typed plainly, which is what a reserved word must be. */
+/** The text of a word without quotes or expansions. Only such a word can be reserved. */
 const plainWord = (token: Token): string | undefined =>
   token.is === 'word' && token.word.every((part) => part.is === 'text' && !part.quoted) ? token.raw : undefined
 
@@ -57,7 +55,7 @@ function parseList(cursor: Cursor): Script {
   }
 }
 
-/** A list that may not be empty: the body of a loop. */
+/** Parses a non-empty list, such as a loop body. */
 function parseBody(cursor: Cursor): Script {
   const script = parseList(cursor)
   if (script.length === 0) unexpected(now(cursor))
@@ -178,7 +176,10 @@ const only = (node: Node, text = ''): Item => ({
 const calculation = (text: string): Item =>
   only({ is: 'arithmetic', text: [{ is: 'text', text, quoted: true }], redirects: [] }, `((${text}))`)
 
-/** `for ((i = 0; i < 3; i++))`: what is done first and after each turn always holds, so that no `set -e` minds it. */
+/**
+ * Rewrites `for ((i = 0; i < 3; i++))` as a `while` loop. The initializer and the step always succeed, so that they do
+ * not trigger `set -e`.
+ */
 function parseCountingFor(cursor: Cursor): Node {
   const [first = '', condition = '', step = ''] = arithmeticHere(cursor).split(';')
   const always = (text: string): readonly Item[] => (text.trim() ? [calculation(`${text}, 1`)] : [])
@@ -262,7 +263,7 @@ const wordOf = (token: Token): Word => {
 const endOf = (token: Token): number =>
   token.at + (token.is === 'word' ? token.raw : token.is === 'operator' ? token.text : '').length
 
-/** Behind `=~` all that is written together is one expression, brackets and all. */
+/** After `=~`, adjacent tokens form one regular expression, including parentheses. */
 function parseExpression(cursor: Cursor): Word {
   const word = [...wordOf(now(cursor))]
   while (cursor.tokens[cursor.at + 1]!.at === endOf(now(cursor)) && cursor.tokens[cursor.at + 1]!.is !== 'newline') {
@@ -272,7 +273,7 @@ function parseExpression(cursor: Cursor): Word {
   return word
 }
 
-/** `[[ … ]]`: the words between, with `&&`, `||`, `<`, `>` and brackets as words of their own. */
+/** Parses `[[ … ]]`, where `&&`, `||`, `<`, `>` and parentheses are ordinary words. */
 function parseTest(cursor: Cursor): Node {
   const words: Word[] = []
   while (plainWord(now(cursor)) !== ']]') {
@@ -286,7 +287,7 @@ function parseTest(cursor: Cursor): Node {
   return { is: 'test', words, redirects: parseRedirects(cursor) }
 }
 
-/** `(( … ))`: taken from the text, because its operators are not the shell's. */
+/** Reads `(( … ))` from the source text, because its operators differ from the shell's. */
 function arithmeticHere(cursor: Cursor): string {
   const from = now(cursor).at + 2
   const end = cursor.text.indexOf('))', from)
@@ -363,7 +364,7 @@ function assignmentOf(token: Token): Assignment | undefined {
   return { name: match[1]!, value, ...(match[2] && { adds: true as const }) }
 }
 
-/** The list behind `name=`, if there is one: nothing stands between. */
+/** Parses an array literal that directly follows `name=`. */
 function parseElements(cursor: Cursor, token: Token): readonly Word[] | undefined {
   const next = cursor.tokens[cursor.at + 1]!
   if (token.is !== 'word' || !isOperator(next, '(') || next.at !== token.at + token.raw.length) return undefined
@@ -373,7 +374,7 @@ function parseElements(cursor: Cursor, token: Token): readonly Word[] | undefine
   return list
 }
 
-/** Behind these, too, a list may be assigned. */
+/** Builtins whose arguments may be array assignments. */
 const DECLARES = /^(?:declare|local|readonly|typeset)$/
 
 const isKeyed = ([part]: Word): boolean => part?.is === 'text' && part.text === '-A'
@@ -408,7 +409,7 @@ function parseSimple(cursor: Cursor): Node {
   return { is: 'simple', assignments, words, redirects, line }
 }
 
-/** Reads a whole script. */
+/** Parses a complete script. */
 export function parseScript(text: string): Parsed {
   try {
     const cursor: Cursor = { text, tokens: tokensOf(parseScript, text), at: 0 }

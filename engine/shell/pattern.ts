@@ -1,10 +1,8 @@
-/**
- * The shell's patterns (`*`, `?`, `[a-z]`), for file names, `case`, `${name%pattern}` and `[[ == ]]`.
- */
+/** Glob patterns (`*`, `?`, `[a-z]`) for file names, `case`, `${name%pattern}` and `[[ == ]]`. */
 
 const SPECIAL = /[.+^${}()|\\/]/
 
-/** `[z-a]` is no set of letters: nothing matches it. */
+/** An invalid range such as `[z-a]` matches nothing. */
 function settled(set: string): string {
   return isRegular(set) ? set : '(?!)'
 }
@@ -17,7 +15,7 @@ export function isRegular(source: string): boolean {
   }
 }
 
-/** A regular expression source for a pattern; `quoted` marks the letters that stand for themselves. */
+/** Converts a glob to a regular expression source. `quoted` marks the literal characters. */
 export function patternSource(pattern: string, quoted: readonly boolean[] = []): string {
   let source = ''
   for (let i = 0; i < pattern.length; i++) {

@@ -1,9 +1,9 @@
 /**
- * The shell at work: takes a shell and something that happens to it (a script to go on with, a line typed, ctrl-C, its time has come)
- * and runs until everything in it waits. The learner's terminal and `sh -c` in a container are this same function.
+ * The shell interpreter. It takes a shell's state and one input (a script, typed text, Ctrl-C or a timer) and runs
+ * until every task is blocked. It serves both the user's terminal and `sh -c` in containers.
  *
- * Upstream: POSIX.1-2024, Shell Command Language; texts as bash prints them.
- * Left out: job control beyond `&`, `jobs` and `wait`; process substitution.
+ * Upstream: POSIX.1-2024, Shell Command Language; messages follow bash.
+ * Left out: job control beyond `&`, `jobs` and `wait`; output process substitution, `>(…)`.
  */
 
 import type { Millis } from '../std/time.ts'
@@ -28,7 +28,7 @@ import { advanceProgram, interruptProgram } from './interpreter/programs.ts'
 import { abandon, isRunning, jobsOf, scriptFrame, topOf } from './interpreter/tasks.ts'
 import { type Frame, MAIN, type Shell, type Task } from './state.ts'
 
-/** As many steps as one instant may take, and how long a shell takes for so many. */
+/** The step budget of one time slice, and the simulated time that the slice takes. */
 const STEPS_AT_ONCE = 20_000
 
 export const TIME_FOR_STEPS: Millis = 10
@@ -90,7 +90,7 @@ function advanceTop(work: Work, task: Task, frame: Frame): boolean {
   }
 }
 
-/** One task as far as it goes; whether it went anywhere. */
+/** Runs one task until it blocks. Returns whether it made progress. */
 function advanceTask(work: Work, task: Task): boolean {
   let moved = false
   while (isRunning(task) && work.budget > 0) {
@@ -113,7 +113,7 @@ function advanceAll(work: Work): void {
   for (let moved = true; moved && work.budget > 0; ) {
     moved = false
     for (const task of [...work.tasks.values()]) {
-      // One of those before it may have ended it.
+      // An earlier task may have killed this one.
       const isThere = work.tasks.has(task.id) && isRunning(task)
       if (isThere && advanceTask(work, task)) moved = true
     }
@@ -142,7 +142,7 @@ function take(work: Work, input: ShellInput): void {
   }
 }
 
-/** A trap runs when the command in front has ended: it goes below that command, above the script it belongs to. */
+/** A trap runs after the foreground command, so its frame goes between that command and the enclosing script. */
 function firstFree(task: Task): number {
   const script = task.frames.findLastIndex((frame) => frame.is === 'script')
   return script < 0 ? task.frames.length : script + 1
@@ -181,7 +181,7 @@ function announceJobs(work: Work): void {
   }
 }
 
-/** Goes on until everything waits. */
+/** Runs the shell until every task is blocked. */
 export function resume(shell: Shell, input: ShellInput, host: ShellHost): readonly [Shell, ShellOutput] {
   const work = workOn(shell, host)
   take(work, input)

@@ -39,7 +39,7 @@ function memoryFiles(files: Map<string, string>): ShellFiles {
   }
 }
 
-/** Runs a script to its end, writing the shell down as JSON and reading it back at every wait. */
+/** Runs a script to completion, serializing the shell to JSON and back whenever it blocks. */
 function play(text: string, files = new Map<string, string>()) {
   const parsed = parseScript(text)
   if (!('script' in parsed)) return { out: '', err: JSON.stringify(parsed), code: -1, now: 0 }

@@ -1,6 +1,6 @@
 /**
- * A shell at any instant, as plain data: its tasks (itself, the members of pipelines, subshells, jobs in the background), each with a
- * stack of what it is in the middle of, and the pipes between them.
+ * The serializable state of a shell: its tasks (the main shell, pipeline members, subshells and background jobs), each
+ * with a stack of frames, and the pipes between them.
  */
 import type { Millis } from '../std/time.ts'
 import type { Node, Pipeline, Script } from './syntax.ts'
@@ -8,7 +8,7 @@ import type { Node, Pipeline, Script } from './syntax.ts'
 export interface Variable {
   readonly value: string
   readonly exported?: true
-  /** Its elements have variables of their own (`arrays.ts`). */
+  /** The kind of array. Its elements are separate variables; see `arrays.ts`. */
   readonly array?: 'indexed' | 'keyed'
 }
 
@@ -20,20 +20,20 @@ export interface ShellOptions {
   readonly pipefail?: boolean
 }
 
-/** What a subshell gets a copy of. */
+/** The execution environment that a subshell inherits a copy of. */
 export interface Scope {
   /** `$0` */
   readonly name: string
   variables: Readonly<Record<string, Variable>>
   functions: Readonly<Record<string, Node>>
-  /** The texts of those functions that are aliases. */
+  /** The source text of the functions that implement aliases. */
   aliases?: Readonly<Record<string, string>>
   positional: readonly string[]
   directory: string
   options: ShellOptions
   lastCode: number
   traps: Readonly<Record<string, string>>
-  /** How many substitutions it runs inside of. */
+  /** The nesting depth of command substitutions. */
   depth?: number
 }
 
@@ -45,7 +45,9 @@ export type Channel =
 
 export type Channels = Readonly<Record<number, Channel>>
 
-/** What a task is in the middle of. `outputs` and `child` belong to substitutions that run before a word is expanded. */
+/**
+ * A stack frame of a task. In a `node` frame, `outputs` and `child` track the substitutions that run before expansion.
+ */
 export type Frame =
   | { readonly is: 'script'; readonly script: Script; item: number; pipeline: number }
   | { readonly is: 'pipeline'; readonly pipeline: Pipeline; children: readonly number[] | null }
@@ -90,18 +92,18 @@ export interface Task {
   readonly scope: Scope
   frames: Frame[]
   channels: Channels
-  /** Set when it has ended. */
+  /** The exit code; null while the task runs. */
   code: number | null
-  /** A job: as it was typed. */
+  /** The command text of a background job. */
   readonly job?: string
 }
 
 export interface Shell {
   readonly tasks: Readonly<Record<number, Task>>
-  /** What was written to each pipe and not yet read. */
+  /** The unread data of each pipe. */
   readonly pipes: Readonly<Record<number, string>>
   readonly nextId: number
-  /** Typed and not yet read. */
+  /** Unread terminal input. */
   readonly typed: string
   readonly typedEnd: boolean
   readonly name: string
@@ -110,7 +112,7 @@ export interface Shell {
 export const MAIN = 0
 
 export interface ShellStart {
-  /** `bash`, `sh`: what error messages begin with. */
+  /** The prefix of error messages: `bash`, `sh`. */
   readonly name: string
   readonly environment: Readonly<Record<string, string>>
   readonly directory: string
@@ -143,7 +145,7 @@ export function newShell(start: ShellStart): Shell {
   return { tasks: { [MAIN]: main }, pipes: {}, nextId: 1, typed: '', typedEnd: false, name: start.name }
 }
 
-/** Gives the shell a script to run; what it was running goes on afterwards. */
+/** Pushes a script onto the main task. Earlier frames resume after it. */
 export function withScript(shell: Shell, script: Script): Shell {
   const main = shell.tasks[MAIN]!
   const frames: Frame[] = [...main.frames, { is: 'script', script, item: 0, pipeline: 0 }]
@@ -154,13 +156,13 @@ export const directoryOf = (shell: Shell): string => shell.tasks[MAIN]!.scope.di
 
 export const isIdle = (shell: Shell): boolean => shell.tasks[MAIN]!.frames.length === 0
 
-/** Whether what is in front reads what is typed. */
+/** Whether the foreground command is waiting for input. */
 export function readsInput(shell: Shell): boolean {
   const top = shell.tasks[MAIN]!.frames.at(-1)
   return top?.is === 'read' || (top?.is === 'program' && top.waits === 'input')
 }
 
-/** The next line that was typed while something else ran and did not read it, and the shell without it. */
+/** Takes the next line of type-ahead input from an idle shell. */
 export function typedAhead(shell: Shell): { readonly line: string; readonly rest: Shell } | undefined {
   const end = isIdle(shell) ? shell.typed.indexOf('\n') : -1
   if (end < 0) return undefined

@@ -1,12 +1,11 @@
 /**
- * The shape of a shell script once it is understood: plain data, so that a script which sleeps in the middle of a loop can be saved,
- * copied and gone on with.
+ * The AST of a shell script. It is plain data, so a script that sleeps in a loop can be saved and resumed.
  *
- * Upstream: POSIX.1-2024, Shell Command Language, with what bash users expect of it (`[[ ]]`, `(( ))`, here-strings).
- * Left out: `select`, `coproc`, what goes into `>(…)`, extended globs, aliases within scripts.
+ * Upstream: POSIX.1-2024, Shell Command Language, with common bash extensions (`[[ ]]`, `(( ))`, here-strings).
+ * Left out: `select`, `coproc`, `>(…)`, extended globs.
  */
 
-/** A piece of a word. `quoted` pieces are neither split nor matched against file names. */
+/** A part of a word. Quoted parts are exempt from field splitting and globbing. */
 export type WordPart =
   | { readonly is: 'text'; readonly text: string; readonly quoted: boolean }
   | {
@@ -14,12 +13,12 @@ export type WordPart =
       readonly name: string
       readonly quoted: boolean
       readonly operation?: Operation
-      /** Which element of an array; `@` and `*` mean all. */
+      /** The array subscript; `@` and `*` select all elements. */
       readonly index?: Word
-      /** Its keys, not what lies there. */
+      /** `${!name[@]}`: expands to the keys instead of the values. */
       readonly keys?: true
     }
-  /** `isFile`: its output is read from a file, whose name it is: `<(…)`. */
+  /** `isFile` marks process substitution, `<(…)`, which expands to a file name. */
   | { readonly is: 'substitution'; readonly script: Script; readonly quoted: boolean; readonly isFile?: true }
   | { readonly is: 'arithmetic'; readonly text: Word; readonly quoted: boolean }
 
@@ -63,7 +62,7 @@ export interface Assignment {
   readonly index?: Word
   /** `name=(a b c)` */
   readonly list?: readonly Word[]
-  /** Its elements have names: `declare -A`. */
+  /** An associative array: `declare -A`. */
   readonly keyed?: true
   /** `+=` */
   readonly adds?: true
@@ -88,7 +87,7 @@ export type Node =
       readonly is: 'while'
       readonly until: boolean
       readonly condition: Script
-      /** What takes the condition's place from the second time on: `for ((i = 0; i < 3; i++))` has more to do. */
+      /** Replaces `condition` after the first iteration. `for ((i = 0; i < 3; i++))` runs its step here. */
       readonly again?: Script
       readonly body: Script
       readonly redirects: readonly Redirect[]
@@ -120,7 +119,7 @@ export interface Item {
   /** Joined by && and ||, left to right; the first has no operator. */
   readonly pipelines: readonly { readonly after: '' | '&&' | '||'; readonly pipeline: Pipeline }[]
   readonly background: boolean
-  /** As it was typed, for `jobs`. */
+  /** The source text, for `jobs`. */
   readonly text: string
 }
 
@@ -128,6 +127,6 @@ export type Script = readonly Item[]
 
 export type Parsed =
   | { readonly script: Script }
-  /** More lines are needed: an open quote, a loop without `done`, a here-document without its end. */
+  /** More input is needed: an unterminated quote, loop or here-document. */
   | { readonly incomplete: true }
   | { readonly error: string }

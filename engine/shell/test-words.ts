@@ -1,4 +1,4 @@
-/** `test`, `[ ]` and `[[ ]]`: questions about strings, numbers and files. */
+/** Conditional expressions on strings, numbers and files: `test`, `[ ]` and `[[ ]]`. */
 import { absolutePath, type ShellFiles } from './command.ts'
 import { regularSource } from './commands/grep.ts'
 import { type Expansion, expandPattern, expandText, substitutionsIn } from './expand.ts'
@@ -43,22 +43,22 @@ const UNARY: Readonly<Record<string, (value: string, scope: TestScope) => boolea
 
 const statOf = (path: string, { files, directory }: TestScope) => files.stat(absolutePath(directory, path))
 
-/** What stands between the brackets, each word expanded only when the answer depends on it. */
+/** A cursor over the operands. Each word is expanded only when the result depends on it. */
 interface Cursor {
   readonly length: number
-  /** A word as it is written: operators are never the outcome of an expansion. */
+  /** The literal text of a word. Operators are never the result of an expansion. */
   readonly written: (at: number) => string | undefined
   readonly text: (at: number) => string
   at: number
   readonly scope: TestScope
   readonly compare: (left: string, operator: string, right: number) => boolean | undefined
-  /** The answer is known, and the rest is only read over. */
+  /** Set while short-circuiting: operands are parsed but not evaluated. */
   isOver?: boolean
-  /** What was asked in the end, for `set -x`. */
+  /** The tests that were evaluated, for `set -x`. */
   readonly asked: string[]
 }
 
-/** Reads on without asking, where the left side has decided. */
+/** Parses the right operand, without evaluating it if the left one decided the result. */
 function unless(cursor: Cursor, isDecided: boolean, read: (cursor: Cursor) => boolean): boolean {
   const { isOver = false } = cursor
   cursor.isOver = isOver || isDecided
@@ -67,7 +67,7 @@ function unless(cursor: Cursor, isDecided: boolean, read: (cursor: Cursor) => bo
   return value
 }
 
-/** Throws a sentence when the expression is none. */
+/** Throws an error message if the expression is invalid. */
 function or(cursor: Cursor): boolean {
   let value = and(cursor)
   while (['-o', '||'].includes(cursor.written(cursor.at) ?? '')) {
@@ -109,7 +109,7 @@ function not(cursor: Cursor): boolean {
 const isBinary = (operator: string | undefined): operator is string =>
   operator !== undefined && (operator in NUMERIC || operator in TEXTUAL || operator === '=~')
 
-/** One question: how many words it takes, and its answer. */
+/** Consumes and evaluates one unary, binary or string test. */
 function primary(cursor: Cursor): boolean {
   const { length, scope, asked } = cursor
   const at = cursor.at
@@ -135,7 +135,7 @@ function binary(cursor: Cursor, at: number, operator: string): boolean {
   return numeric(Number(left), Number(right))
 }
 
-/** `test` and `[`: the answer, or what is wrong. */
+/** Evaluates `test` and `[`. Returns the result or an error message. */
 export function testArguments(words: readonly string[], scope: TestScope): boolean | string {
   if (words.length === 0) return false
   const text = (at: number): string => words[at]!
@@ -150,7 +150,7 @@ export function testArguments(words: readonly string[], scope: TestScope): boole
   }
 }
 
-/** What `[[ ]]` comes to, what was asked for that, and what groups of a regular expression have found. */
+/** The result of `[[ ]]`, the tests that were evaluated, and the capture groups of `=~`. */
 export interface Tested {
   readonly holds: boolean
   readonly asked: readonly string[]
@@ -160,7 +160,10 @@ export interface Tested {
 const writtenWord = ([part, ...more]: Word = []): string | undefined =>
   part?.is === 'text' && !part.quoted && more.length === 0 ? part.text : undefined
 
-/** `[[ ]]`: its right sides are patterns, and `=~` is a regular expression. `seen` is told of each word that is expanded. */
+/**
+ * Evaluates `[[ ]]`, where the right side of `==` is a glob and that of `=~` a regular expression. `onExpand` is called
+ * for each expanded word.
+ */
 export function testWords(words: readonly Word[], expansion: Expansion, seen?: (word: Word) => void): Tested {
   const texts = new Map<number, string>()
   const text = (at: number): string => {
@@ -193,10 +196,13 @@ export function testWords(words: readonly Word[], expansion: Expansion, seen?: (
   }
 }
 
-/** Thrown where a command in a word has not run yet. */
+/** Thrown when a word needs a command substitution that has not run yet. */
 const UNKNOWN = { isUnknown: true } as const
 
-/** The words that count, as far as the outputs of their commands are known, and the first whose are not. */
+/**
+ * The words that evaluation reaches with the outputs known so far, including the first one whose substitution has not
+ * run.
+ */
 export function wordsTested(words: readonly Word[], expansion: Expansion): readonly Word[] {
   const used: Word[] = []
   const see = (word: Word): void => {

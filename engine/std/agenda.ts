@@ -1,7 +1,7 @@
 /**
- * What is going to happen, and when: a persistent queue ordered by virtual time in whole milliseconds, first come
- * first served within one millisecond. That order is total, so no sequence number is needed and the same
- * agenda always unfolds in the same way. Nothing may be put before what was taken last.
+ * The agenda is the simulation's timer queue: a persistent priority queue ordered by virtual milliseconds, FIFO within
+ * one millisecond. The order is total, so runs are deterministic. An item must not be scheduled before the last one
+ * taken.
  */
 import { EMPTY_ROW, entriesOf, type Row, withLast } from './row.ts'
 import {
@@ -16,17 +16,17 @@ import {
 } from './sorted.ts'
 import type { Millis } from './time.ts'
 
-/** What is due at one instant, in the order in which it was put there. */
+/** The items due in one millisecond, in insertion order. */
 type Moment<T> = Row<T>
 
 export interface Agenda<T> {
   readonly size: number
-  /** When the present moment is: what is taken comes out of it until there is nothing left. */
+  /** The time of the current bucket, `present`. */
   readonly due: Millis
   readonly present: readonly T[]
-  /** How many of the present moment were taken. */
+  /** The number of items taken from `present`. */
   readonly taken: number
-  /** This moment's newcomers, and the moments of the next few milliseconds: to them leads most of what happens. */
+  /** Buckets for the current and next few milliseconds, where most items are scheduled. */
   readonly soon: readonly Moment<T>[]
   readonly later: Sorted<Moment<T>, Millis>
 }
@@ -46,7 +46,7 @@ export const emptyAgenda = <T>(): Agenda<T> => ({
   later: emptySorted(),
 })
 
-/** Puts `item` behind everything that is already due at `due`. */
+/** Adds `item` after all items already due at `due`. */
 export function schedule<T>(agenda: Agenda<T>, due: Millis, item: T): Agenda<T> {
   const { size, due: now, present, taken, soon, later } = agenda
   const ahead = due - now
@@ -68,7 +68,7 @@ export function nextDue<T>({ due, present, taken, soon, later }: Agenda<T>): Mil
   return firstSorted(later)?.[0]
 }
 
-/** The next moment is the present one, and what was later may be soon. Undefined when there is none. */
+/** Advances to the next non-empty bucket; undefined if the agenda is empty. */
 function opened<T>(agenda: Agenda<T>): Agenda<T> | undefined {
   const due = nextDue(agenda)
   if (due === undefined) return undefined
@@ -91,7 +91,7 @@ interface Taken<T> {
   readonly rest: Agenda<T>
 }
 
-/** The earliest item, when it is due, and the agenda without it. */
+/** Removes the earliest item. */
 export function takeNext<T>(agenda: Agenda<T>): Taken<T> | undefined {
   const open = agenda.taken < agenda.present.length ? agenda : opened(agenda)
   if (!open) return undefined
@@ -99,7 +99,7 @@ export function takeNext<T>(agenda: Agenda<T>): Taken<T> | undefined {
   return { item: present[taken]!, due, rest: { size: size - 1, due, present, taken: taken + 1, soon, later } }
 }
 
-/** Everything to come, in order. For display and for faults that look ahead; the loop does not use it. */
+/** All items in order. The event loop does not use this. */
 export const upcoming = <T>({ due, present, taken, soon, later }: Agenda<T>): (readonly [Millis, T])[] => [
   ...present.slice(taken).map((item) => [due, item] as const),
   ...[...soon.map((moment, ahead) => [due + ahead, moment] as const), ...sortedEntries(later)].flatMap(([at, moment]) =>
@@ -107,7 +107,7 @@ export const upcoming = <T>({ due, present, taken, soon, later }: Agenda<T>): (r
   ),
 ]
 
-/** The agenda without the items for which `drop` holds. O(n): for faults only. */
+/** Removes the items that match `drop`. O(n), so only faults use it. */
 export const withoutItems = <T>(agenda: Agenda<T>, drop: (item: T) => boolean): Agenda<T> =>
   upcoming(agenda)
     .filter(([, item]) => !drop(item))

@@ -1,9 +1,9 @@
 /**
- * Engines read a field fast where they have met few forms of objects. What leaves out what it does not need has as many forms as there are
- * things to leave out.
+ * JavaScript engines optimize property access on objects of one shape (hidden class). Optional fields multiply the
+ * shapes.
  */
 
-/** The same values, each with every field that any of them has. */
+/** Copies the values so that each has every field that any of them has. */
 export function alike<T extends object>(values: readonly T[]): readonly T[] {
   const fields: Record<string, undefined> = {}
   for (const value of values) for (const name in value) fields[name] = undefined

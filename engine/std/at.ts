@@ -1,6 +1,6 @@
 /**
- * What a floor borrows from the one above it, as an argument: the time, and draws. No room below `cluster` knows
- * that there is a world.
+ * The current time and the keyed random source. They are passed as an argument, so layers below `cluster` do not depend
+ * on the world.
  */
 import type { Draw } from './draw.ts'
 import type { Millis } from './time.ts'

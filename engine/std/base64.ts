@@ -1,4 +1,4 @@
-/** Base64, as Secrets carry their data. The engine knows neither Buffer nor atob. */
+/** Base64 and UTF-8 codecs that depend on neither Buffer nor atob. */
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
 const VALUES: readonly number[] = (() => {
@@ -7,16 +7,17 @@ const VALUES: readonly number[] = (() => {
   return values
 })()
 
-/** How many bytes a canonical text stands for. */
+/** The decoded length of canonical base64. */
 export const base64Length = (text: string): number =>
   (text.length / 4) * 3 - (text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0)
 
-/** Bytes that spell no letter are kept in texts as these codes, which no letter has: so a file may hold anything. */
+/**
+ * Bytes that are not valid UTF-8 are kept in strings as lone surrogates from this base, so a file can hold any bytes.
+ */
 const NO_LETTER = 0xdc00
 
 const isNoLetter = (code: number): boolean => code >= NO_LETTER + 0x80 && code <= NO_LETTER + 0xff
 
-/** UTF-8 bytes of a text. */
 export function utf8Bytes(text: string): readonly number[] {
   const bytes: number[] = []
   for (const letter of text) {
@@ -44,7 +45,7 @@ export function encodeBase64(bytes: readonly number[]): string {
 
 export const base64OfText = (text: string): string => encodeBase64(utf8Bytes(text))
 
-/** The bytes of a canonical text. */
+/** Decodes canonical base64. */
 export function decodeBase64(text: string): readonly number[] {
   const bytes: number[] = []
   for (let i = 0; i + 3 < text.length; i += 4) {
@@ -61,7 +62,7 @@ export function decodeBase64(text: string): readonly number[] {
   return bytes
 }
 
-/** The length of the letter that begins with this byte, or 0 if none does. */
+/** The length of the UTF-8 sequence that starts with this byte; 0 if it is invalid. */
 function letterLength(byte: number): number {
   if (byte < 0x80) return 1
   if (byte < 0xc2 || byte > 0xf4) return 0
@@ -81,7 +82,7 @@ function letterAt(bytes: readonly number[], at: number, length: number): string 
   return String.fromCodePoint(code)
 }
 
-/** The text that UTF-8 bytes stand for. Whatever they are, `utf8Bytes` gives them back. */
+/** Decodes UTF-8 losslessly: `utf8Bytes` returns the same bytes, even invalid ones. */
 export function textOfUtf8(bytes: readonly number[]): string {
   let text = ''
   for (let at = 0; at < bytes.length; ) {

@@ -1,4 +1,4 @@
-/** Lengths in the API are counted in bytes of UTF-8, not in letters. */
+/** The length in UTF-8 bytes, which is how the API measures strings. */
 export function byteLength(text: string): number {
   let length = text.length
   for (let i = 0; i < text.length; i++) {
@@ -10,6 +10,6 @@ export function byteLength(text: string): number {
   return length
 }
 
-/** The second half of a letter without the first stands for a byte that spells none (`base64.ts`). */
+/** A lone low surrogate represents one raw byte (see `base64.ts`). */
 const isByte = (text: string, at: number): boolean =>
   (text.charCodeAt(at) & 0xfc00) === 0xdc00 && (text.charCodeAt(at - 1) & 0xfc00) !== 0xd800

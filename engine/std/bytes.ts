@@ -1,16 +1,13 @@
-/**
- * Bytes that may or may not be text: files of ConfigMaps, values of Secrets, what `base64decode` is given. Where bytes
- * are not UTF-8, that is an answer and not an accident.
- */
+/** Functions for data that may or may not be valid UTF-8, such as the values of ConfigMaps and Secrets. */
 import { decodeBase64, textOfUtf8 } from './base64.ts'
 
-/** What stands in a text for bytes that spell no letter. */
+/** The lone surrogates that represent invalid UTF-8 bytes. */
 const NO_LETTERS = /[\udc80-\udcff]/u
 
-/** Whether there is nothing in it but letters. */
+/** Whether the string is valid UTF-8. */
 export const isText = (text: string): boolean => !NO_LETTERS.test(text)
 
-/** The text these bytes spell, or undefined when they are not UTF-8. */
+/** Decodes UTF-8; undefined if the bytes are invalid. */
 export function utf8TextOf(bytes: readonly number[]): string | undefined {
   const text = textOfUtf8(bytes)
   return isText(text) ? text : undefined
@@ -18,7 +15,7 @@ export function utf8TextOf(bytes: readonly number[]): string | undefined {
 
 const NOT_BASE64 = /[^A-Za-z0-9+/]/
 
-/** Go's strict reading of base64: the bytes, or the place of the letter that is wrong. */
+/** Decodes base64 as strictly as Go does. Returns the bytes, or the offset of the invalid character. */
 export function strictBase64(text: string): readonly number[] | { readonly corruptAt: number } {
   const whole = text.replace(/[\r\n]/g, '')
   const body = whole.replace(/={1,2}$/, '')

@@ -1,6 +1,6 @@
 /**
- * Certificates, as files and Secrets hold them: whom they vouch for, under which names and how long. They have the true form, so that other
- * programs can read those made here, and the other way round; but nothing is signed, and keys are a few drawn bytes.
+ * Encodes and parses X.509 certificates and CSRs. The PEM and DER formats are real, so other tools can read them, but
+ * nothing is signed and keys are a few random bytes.
  *
  * Upstream: RFC 5280, RFC 7468
  */
@@ -9,14 +9,14 @@ import { type DerValue, derOf, derValues } from './der.ts'
 import { wildcardOf } from './host.ts'
 import { type Millis, timestamp } from './time.ts'
 
-/** Whom one is told of: `[['O', 'dev'], ['CN', 'dana']]`. */
+/** A distinguished name: `[['O', 'dev'], ['CN', 'dana']]`. */
 export type Subject = readonly (readonly [attribute: string, value: string])[]
 
-/** By a name, perhaps with the groups of a user; or by all that is said of somebody. */
+/** A common name with an optional organization, or a full subject. */
 type Whom = { readonly commonName: string; readonly organization?: string } | { readonly subject: Subject }
 
 interface Terms {
-  /** Whoever vouches for it. Without one it does so itself, and may for others. */
+  /** If unset, the certificate is a self-signed CA. */
   readonly issuer?: string
   readonly names: readonly string[]
   readonly from: Millis
@@ -48,7 +48,7 @@ const BYTES = 0x04
 const TIME = 0x17
 const LONG_TIME = 0x18
 
-/** What a subject may say, by the last number of its identifier below 2.5.4. */
+/** Subject attributes, by the last arc of their OID under 2.5.4. */
 const ATTRIBUTES: Readonly<Record<string, number>> = { C: 6, ST: 8, L: 7, O: 10, OU: 11, CN: 3 }
 
 const ALTERNATIVE_NAMES = [0x55, 29, 17]
@@ -68,7 +68,7 @@ function subjectFor(whom: Whom): Subject {
   return [...(organization ? [['O', organization] as const] : []), ['CN', commonName]]
 }
 
-/** `260105090000Z`; from 2050 on with all digits of the year. */
+/** UTCTime (`260105090000Z`), or GeneralizedTime from 2050 on. */
 function timeOf(at: Millis): readonly number[] {
   const digits = timestamp(at).replaceAll(/[-:T]/g, '')
   return digits < '2050' ? derOf(TIME, utf8Bytes(digits.slice(2))) : derOf(LONG_TIME, utf8Bytes(digits))
@@ -114,7 +114,7 @@ export function certificateText(wish: CertificateWish): string {
   return pemText('CERTIFICATE', derOf(SEQUENCE, body, SHA256_WITH_RSA, derOf(BITS, [0, ...key])))
 }
 
-/** Asks somebody to vouch for one. */
+/** Encodes a certificate signing request as PEM. */
 export function certificateRequestText({
   key,
   names = [],
@@ -148,7 +148,6 @@ const subjectIn = (name: DerValue | undefined): Subject =>
 const saidIn = (subject: Subject, wanted: string): readonly string[] =>
   subject.filter(([attribute]) => attribute === wanted).map(([, value]) => value)
 
-/** `extensions`: the list of them. */
 const extensionIn = (extensions: DerValue | undefined, wanted: readonly number[]): readonly DerValue[] => {
   const found = inside(extensions)
     .map(inside)
@@ -168,7 +167,7 @@ function timestampIn(value: DerValue | undefined): string {
   return year === undefined ? '' : `${year}-${month}-${day}T${hour}:${minute}:${second}Z`
 }
 
-/** `title`: of the first text of its kind that is looked at. */
+/** Parses the first PEM block of type `title`. */
 function bodyIn(text: string, title: string): readonly DerValue[] {
   const written = new RegExp(`-----BEGIN ${title}-----([^-]*)-----END ${title}-----`).exec(text)?.[1] ?? ''
   return inside(inside(derValues(decodeBase64(written.replaceAll(/\s/g, '')))[0])[0])
@@ -176,7 +175,7 @@ function bodyIn(text: string, title: string): readonly DerValue[] {
 
 const fieldsIn = (text: string): readonly DerValue[] => bodyIn(text, 'CERTIFICATE').filter(({ tag }) => tag !== 0xa0)
 
-/** The public key of the first certificate in a text, as `openssl x509 -pubkey` gives it; empty when there is none. */
+/** The public key of the first certificate, as `openssl x509 -pubkey` prints it; empty if there is none. */
 export function publicKeyIn(text: string): readonly number[] {
   const key = fieldsIn(text)[5]
   return key ? derOf(key.tag, key.bytes) : []
@@ -184,7 +183,7 @@ export function publicKeyIn(text: string): readonly number[] {
 
 const KEY_BODY = /-----BEGIN [A-Z ]*PRIVATE KEY-----([^-]*)-----END/
 
-/** Whether a private key belongs to a certificate. An RSA key holds what the public one is made of; of others it cannot be told. */
+/** Whether a private key matches a certificate. Only RSA keys, which contain the public modulus, are checked. */
 export function isKeyOf(keyText: string, certificate: string): boolean {
   const [algorithm, bits] = inside(fieldsIn(certificate)[5])
   if (!algorithm || !bits || derOf(SEQUENCE, algorithm.bytes).join() !== RSA.join()) return true
@@ -193,7 +192,7 @@ export function isKeyOf(keyText: string, certificate: string): boolean {
   return key.join().includes(bits.bytes.slice(third, 2 * third).join())
 }
 
-/** The first certificate in a text; undefined when there is none, or nobody can read it. */
+/** Parses the first certificate; undefined if there is none or it is malformed. */
 export function readCertificate(text: string): Certificate | undefined {
   const fields = fieldsIn(text)
   const [, , issuer, validity, subject] = fields
@@ -219,7 +218,7 @@ export interface CertificateRequest {
   readonly key: readonly number[]
 }
 
-/** The first request in a text; undefined when there is none. */
+/** Parses the first CSR; undefined if there is none. */
 export function readCertificateRequest(text: string): CertificateRequest | undefined {
   const [, subject, key, attributes] = bodyIn(text, 'CERTIFICATE REQUEST')
   if (!subject) return undefined
@@ -227,6 +226,6 @@ export function readCertificateRequest(text: string): CertificateRequest | undef
   return { subject: subjectIn(subject), names: namesIn(inside(asked)[0]), key: inside(key)[1]?.bytes.slice(1) ?? [] }
 }
 
-/** By its other names; the common one counts only where there are none. */
+/** Matches a host against the SANs, or against the common name if there are no SANs. */
 export const vouchesFor = ({ names, commonName }: Certificate, host: string): boolean =>
   (names.length > 0 ? names : [commonName]).some((name) => name === host || name === wildcardOf(host))

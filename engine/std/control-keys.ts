@@ -1,4 +1,4 @@
-/** What a terminal sends to a program for the two keys that every program knows. */
+/** Terminal control characters. */
 
 /** Ctrl-D */
 export const END_OF_INPUT = '\u0004'

@@ -1,10 +1,14 @@
-/** Values as certificates and requests for them are written: a tag, a length, and what is in it. Upstream: ITU-T X.690 (DER) */
+/**
+ * DER (tag, length, value) encoding for certificates and CSRs.
+ *
+ * Upstream: ITU-T X.690
+ */
 export interface DerValue {
   readonly tag: number
   readonly bytes: readonly number[]
 }
 
-/** The values that stand one after another, also inside of another one. What is cut off is left out. */
+/** Parses consecutive values, without descending into them. Truncated data is ignored. */
 export function derValues(bytes: readonly number[]): readonly DerValue[] {
   const values: DerValue[] = []
   for (let at = 0; at + 1 < bytes.length; ) {
@@ -18,11 +22,11 @@ export function derValues(bytes: readonly number[]): readonly DerValue[] {
   return values
 }
 
-/** The length in bytes before the length itself, where it takes more than seven bits. */
+/** Encodes a length, in long form above 127. */
 const lengthOf = (length: number): readonly number[] =>
   length < 0x80 ? [length] : length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff]
 
-/** A value with others, or plain bytes, in it. */
+/** Encodes a value from nested values or raw bytes. */
 export function derOf(tag: number, ...contents: readonly (readonly number[])[]): readonly number[] {
   const bytes = contents.flat()
   return [tag, ...lengthOf(bytes.length), ...bytes]

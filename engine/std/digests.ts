@@ -1,4 +1,4 @@
-/** Digests in hexadecimal digits, for names and ids that are made of what they stand for, and signatures that rest on them. */
+/** Hexadecimal digests and HMAC. */
 import { hmac } from '@noble/hashes/hmac.js'
 import { md5 as md5Bytes, sha1 as sha1Bytes } from '@noble/hashes/legacy.js'
 import { sha256 as sha256Bytes, sha512 as sha512Bytes } from '@noble/hashes/sha2.js'
@@ -15,7 +15,7 @@ export const sha1 = digestWith(sha1Bytes)
 export const sha256 = digestWith(sha256Bytes)
 export const sha512 = digestWith(sha512Bytes)
 
-/** The signature of a text by somebody who knows the key (HMAC), as bytes. */
+/** HMAC-SHA256. */
 export const signature = (key: string, text: string): readonly number[] => [
   ...hmac(sha256Bytes, Uint8Array.from(utf8Bytes(key)), Uint8Array.from(utf8Bytes(text))),
 ]

@@ -1,11 +1,10 @@
 /**
- * Chance without a die: a draw is a pure function of the seed and of what the draw is for. Adding a draw somewhere
- * changes no draw elsewhere, which keeps transcripts readable for years. Say who, what, and which of several:
- * two draws with the same purpose are the same draw.
+ * Keyed randomness: a draw is a pure function of the seed and a purpose. Adding a draw changes no other draw, which
+ * keeps transcripts stable. The same purpose gives the same value, so include everything that distinguishes it.
  */
 export type Purpose = string | number
 
-/** Borrowed by lower floors: the seed is already given. 0 <= result < 1. */
+/** A draw with the seed already bound. 0 <= result < 1. */
 export type Draw = (...purpose: readonly Purpose[]) => number
 
 const OFFSET = 0x811c9dc5
@@ -19,14 +18,14 @@ function mixText(hash: number, text: string): number {
 const mixNumber = (hash: number, value: number): number =>
   Math.imul(Math.imul(Math.imul(hash ^ (value | 0), PRIME) ^ Math.floor(value / 0x100000000), PRIME) ^ 0xfe, PRIME)
 
-/** Spreads the bits, so that purposes which differ in one letter have nothing in common (murmur3's finalizer). */
+/** murmur3's finalizer, which decorrelates similar purposes. */
 function avalanche(hash: number): number {
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
   return (hash ^ (hash >>> 16)) >>> 0
 }
 
-/** Counts through the purpose, because an iterator makes this dear to compile, and everybody draws. */
+/** Uses an indexed loop, because this is a hot path and an iterator is costly to compile. */
 function hashPurpose(seed: number, purpose: readonly Purpose[]): number {
   let hash = mixNumber(OFFSET, seed)
   for (let i = 0; i < purpose.length; i++) {
@@ -45,23 +44,23 @@ const drawingAnew =
 
 let last = { seed: 0, draw: drawingAnew(0) }
 
-/** A world has one seed, and asks for its draws with every fact. */
+/** Binds a seed. The result is cached, because every fact needs it. */
 export function drawing(seed: number): Draw {
   if (last.seed !== seed) last = { seed, draw: drawingAnew(seed) }
   return last.draw
 }
 
-/** For those who replay what chance did elsewhere: they answer the draws of this seed, until another is asked for. */
+/** Overrides the draws of a seed until another seed is used. For replaying recorded randomness. */
 export const loadDie = (seed: number, draw: Draw): void => {
   last = { seed, draw }
 }
 
 export const pick = <T>(list: readonly T[], drawn: number): T => list[Math.floor(drawn * list.length)]!
 
-/** The letters upstream gives generated names and template hashes: none that could spell a word. */
+/** Upstream's alphabet for generated names and template hashes. It has no vowels, so it cannot spell words. */
 const SUFFIX_LETTERS = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** Five letters for `generateName`. Upstream: apimachinery util/rand. */
+/** The five-character suffix for `generateName`. Upstream: apimachinery util/rand. */
 export function randomSuffix(draw: Draw, ...purpose: readonly Purpose[]): string {
   let suffix = ''
   for (let i = 0; i < 5; i++)
@@ -77,7 +76,9 @@ function addHex(codes: number[], drawn: number, digits: number): void {
   for (let shift = 4 * (digits - 1); shift >= 0; shift -= 4) codes.push(HEX_DIGITS.charCodeAt((value >>> shift) & 15))
 }
 
-/** A version 4 uid, as the API server gives one. It is made of letters, not of texts, because engines keep the pieces of joined texts. */
+/**
+ * A version 4 UUID. It is built from character codes, because a concatenated string would retain its pieces in memory.
+ */
 export function randomUid(draw: Draw, ...purpose: readonly Purpose[]): string {
   const codes: number[] = []
   const add = (ordinal: number, digits: number) => addHex(codes, draw('uid', ordinal, ...purpose), digits)

@@ -1,8 +1,8 @@
 /**
- * Durations as people write and read them in Go programs: `1h30m`, `2m0s`, `500ms`. Flags take them, and timeouts and
- * probes show them.
+ * Parses and formats Go durations: `1h30m`, `2m0s`, `500ms`.
  *
- * Upstream: time.ParseDuration and Duration.String. Left out: nothing below a millisecond is kept.
+ * Upstream: time.ParseDuration and Duration.String
+ * Left out: precision below a millisecond.
  */
 import { goQuote } from './go-text.ts'
 import type { Millis } from './time.ts'
@@ -20,7 +20,7 @@ const UNIT: Readonly<Record<string, number>> = {
 
 const PART = /^(\d*\.?\d*)([^\d.]*)/
 
-/** Milliseconds, or Go's words about what is wrong. */
+/** Returns milliseconds, or Go's error message. */
 export function parseDuration(text: string): Millis | string {
   const sign = text.startsWith('-') ? -1 : 1
   let rest = text.replace(/^[+-]/, '')
@@ -40,7 +40,7 @@ export function parseDuration(text: string): Millis | string {
 
 const fraction = (value: number): string => String(Number(value.toFixed(9)))
 
-/** Whole milliseconds are put together from whole numbers, which engines write much faster than others. */
+/** Formats whole milliseconds with integer arithmetic, which is much faster than formatting a float. */
 function inSeconds(duration: Millis): string {
   const rest = duration % 1000
   if (!Number.isInteger(rest)) return fraction(duration / 1000)

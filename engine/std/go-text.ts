@@ -1,6 +1,6 @@
 /**
- * Values as Go prints them: `%q` and encoding/json. They differ from JavaScript's own in a few letters, which show
- * in refusals that quote what the user wrote.
+ * Quotes strings as Go's `%q` and encoding/json do. They differ from JavaScript in a few characters, which shows in
+ * error messages that quote user input.
  */
 const QUOTED: Readonly<Record<string, string>> = {
   '"': '\\"',
@@ -14,7 +14,7 @@ const QUOTED: Readonly<Record<string, string>> = {
   '\v': '\\v',
 }
 
-/** What Go's `%q` does not print as it is: quotes, control letters, separators and other invisible letters. */
+/** The characters that `%q` escapes: quotes, control characters, separators and other invisible characters. */
 const TO_QUOTE = /["\\]|[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}]|(?! )\p{Zs}/gu
 
 function escaped(letter: string): string {

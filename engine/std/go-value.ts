@@ -1,7 +1,4 @@
-/**
- * Values as Go's fmt and encoding/json print them. kubectl shows them wherever a template prints a map or a number, and
- * when a JSONPath goes wrong, where the whole object follows the message.
- */
+/** Formats values as Go's fmt and encoding/json do, for kubectl's templates and JSONPath errors. */
 import { goJson, goQuote } from './go-text.ts'
 import { isList, isMap, sortedKeysOf, type Tree } from './tree.ts'
 
@@ -41,7 +38,7 @@ export function goValue(value: unknown): string {
   return String(value)
 }
 
-/** fmt's %#v of what JSON was read into. */
+/** fmt's %#v for a decoded JSON value. */
 export function goSyntax(value: Tree): string {
   if (value === null) return 'interface {}(nil)'
   if (typeof value === 'string') return goQuote(value)
@@ -57,7 +54,7 @@ const jsonNumber = (value: number | bigint): string =>
 
 export interface JsonStyle {
   readonly indent?: string
-  /** Keys as they stand, for objects of a Go type; else sorted, as those of a map. */
+  /** Keeps key order, as for a Go struct. Otherwise keys are sorted, as for a map. */
   readonly keepOrder?: boolean
 }
 

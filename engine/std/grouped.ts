@@ -1,4 +1,4 @@
-/** A list by what its items have in common, in the order in which they come. */
+/** Groups items by key, preserving their order. */
 export function grouped<Item>(
   items: readonly Item[],
   keyOf: (item: Item) => string,

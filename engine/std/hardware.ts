@@ -1,6 +1,6 @@
 /**
- * Hardware addresses and names of links, which the kernel draws at random: here they follow from what they belong to,
- * so that the same world has the same ones.
+ * MAC addresses and veth names. The kernel picks them at random; here they are derived from their owner, for
+ * determinism.
  */
 import { draw } from './draw.ts'
 
@@ -17,7 +17,7 @@ export function macOf(...owner: readonly string[]): string {
 
 export const vethName = (podUid: string): string => `veth${hex(draw(0, 'veth', podUid), 8)}`
 
-/** The link-local IPv6 address that an interface makes of its hardware address (EUI-64). */
+/** The IPv6 link-local address for a MAC address (EUI-64). */
 export function linkLocal(mac: string): string {
   const [a, b, c, d, e, f] = mac.split(':').map((octet) => Number.parseInt(octet, 16))
   const group = (high: number, low: number): string => ((high << 8) | low).toString(16)

@@ -1,10 +1,10 @@
-/** Ids of sandboxes and containers: sixty-four hexadecimal digits that follow from what they belong to. */
+/** Deterministic 64-digit hexadecimal IDs for sandboxes and containers. */
 import { type Draw, draw, type Purpose } from './draw.ts'
 
 const WORD = 0x100000000
 const DIGITS = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0))
 
-/** The same list again and again: nobody keeps it. */
+/** A reused scratch buffer. */
 const codes = new Array<number>(64).fill(0)
 
 function writeWord(ordinal: number, drawn: number): void {
@@ -15,7 +15,10 @@ function writeWord(ordinal: number, drawn: number): void {
   }
 }
 
-/** One draw names the owner; the rest of the digits follow from it, which is much cheaper than naming it eight times. */
+/**
+ * Hashes the purpose once and derives the other words from the result, which is much cheaper than hashing it eight
+ * times.
+ */
 export function hexId(drawn: Draw, ...purpose: readonly Purpose[]): string {
   const first = drawn('id', ...purpose)
   const seed = Math.floor(first * WORD)

@@ -1,6 +1,6 @@
-/** Names of hosts, as certificates, Ingresses and clients compare them. */
+/** Host name matching for certificates, Ingresses and clients. */
 
-/** `*.shop.example` means `eu.shop.example`, and neither `shop.example` nor `a.eu.shop.example`. */
+/** `*.shop.example` matches `eu.shop.example`, but neither `shop.example` nor `a.eu.shop.example`. */
 export const wildcardOf = (host: string): string => host.replace(/^[^.]*/, '*')
 
 export const withoutPort = (host: string): string => host.replace(/:\d+$/, '')

@@ -8,17 +8,17 @@ export interface HttpRequest {
   readonly body: string
   /** `10.244.1.7:41234` */
   readonly remote: string
-  /** The address and port that were dialled; for the server, its own. */
+  /** The destination address and port; on the server side, its own. */
   readonly local: string
   /** Over TLS. */
   readonly isSecure?: boolean
-  /** Over TLS a server hears by which name and port it was dialled. */
+  /** The name and port that a TLS client dialed (SNI). */
   readonly dialled?: string
-  /** What a client of TLS shows of itself: PEM. */
+  /** The TLS client certificate, in PEM. */
   readonly certificate?: string
-  /** No HTTP but a packet by UDP: the body is what was sent, and the answer's body what comes back. */
+  /** Marks a UDP datagram. The request body is the payload and the response body is the reply. */
   readonly isDatagram?: true
-  /** It is content with what a watch has to tell until now, and asks again. */
+  /** The client polls: a watch returns the events so far instead of staying open. */
   readonly looksAgain?: true
 }
 
@@ -26,19 +26,19 @@ export interface HttpResponse {
   readonly code: number
   readonly headers?: readonly (readonly [name: string, value: string])[]
   readonly body: string
-  /** How long the server takes to answer. */
+  /** The response latency. */
   readonly after?: Millis
-  /** What the name that was asked for stood for. */
+  /** The resolved IP address. */
   readonly address?: string
-  /** What a server of TLS showed first: PEM, or KNOWN_AUTHORITY. */
+  /** The TLS server certificate: PEM, or KNOWN_AUTHORITY. */
   readonly certificate?: string
 }
 
-/** Of a header by its name in small letters. */
+/** Returns a header by its lower-case name. */
 export const headerOf = ({ headers }: HttpRequest, wanted: string, otherwise = ''): string =>
   headers.find(([name]) => name.toLowerCase() === wanted)?.[1] ?? otherwise
 
-/** The path without what follows a question mark. */
+/** The path without the query string. */
 export const pathOf = ({ path }: HttpRequest): string => path.split('?', 1)[0]!
 
 export function queryOf({ path }: HttpRequest): ReadonlyMap<string, string> {

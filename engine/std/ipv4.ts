@@ -1,14 +1,14 @@
 /**
- * IPv4 addresses and ranges as numbers, which is what routes and rules compare.
+ * IPv4 addresses and CIDRs as numbers.
  *
  * Upstream: Go's net package, as Kubernetes' components use it.
- * Left out: IPv6; a cluster here has one family.
+ * Left out: IPv6; clusters are single-stack.
  */
 import { rememberedByText } from './remembered.ts'
 
 export type Ipv4 = number
 
-/** A range of addresses, kept with the text it was written as. */
+/** A CIDR with its canonical text. */
 export interface Cidr {
   readonly text: string
   readonly base: Ipv4
@@ -16,10 +16,10 @@ export interface Cidr {
 }
 
 const ZERO = 48
-/** As it is counted from zero's code. */
+/** The character code of `.`, relative to `0`. */
 const DOT = 46 - ZERO
 
-/** The address as a number, or undefined if the text is none. */
+/** Returns undefined for an invalid address. */
 export function parseIpv4(text: string): Ipv4 | undefined {
   let address = 0
   let dots = 0
@@ -41,10 +41,12 @@ export const formatIpv4 = (address: Ipv4): string =>
 
 const maskOf = (length: number): number => (length === 0 ? 0 : (0xffffffff << (32 - length)) >>> 0)
 
-/** The first address of the range of this length around an address. */
+/** The network address for a prefix length. */
 export const networkOf = (address: Ipv4, length: number): Ipv4 => (address & maskOf(length)) >>> 0
 
-/** A range as `10.244.0.0/16`; a bare address is a range of one. Throws on anything else: ranges come from checked objects. */
+/**
+ * Parses `10.244.0.0/16`; a bare address is a /32. Throws on invalid input, because CIDRs come from validated objects.
+ */
 export const parseCidr = rememberedByText((text): Cidr => {
   const [address = '', length = '32'] = text.split('/')
   const parsed = parseIpv4(address)
@@ -57,5 +59,5 @@ export const contains = (range: Cidr, address: Ipv4): boolean => networkOf(addre
 
 export const lastOf = (range: Cidr): Ipv4 => range.base + 2 ** (32 - range.length) - 1
 
-/** The address so many after the first of a range: `nth(10.244.1.0/24, 1)` is the gateway of that range. */
+/** The address at an offset in a CIDR: `nth(10.244.1.0/24, 1)` is its gateway. */
 export const nth = (range: Cidr, ordinal: number): string => formatIpv4(range.base + ordinal)

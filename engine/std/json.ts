@@ -1,15 +1,15 @@
 /**
- * JSON as Go reads it: duplicate names are found, numbers keep their digits where a double would lose them, and what is
- * wrong is said in the same words. Clients see those words, so `JSON.parse` is not enough.
+ * A JSON parser that behaves like Go's: it reports duplicate keys, keeps exact numbers and gives the same error
+ * messages, which clients see.
  *
  * Upstream: sigs.k8s.io/json, encoding/json/scanner.go
- * Left out: a name that comes twice takes its last value (upstream merges the values when both are objects); values may
- * be nested 1,000 deep (upstream 10,000), which fits on every stack.
+ * Left out: merging duplicate keys whose values are both objects (the last value wins). Nesting is limited to 1,000
+ * levels (upstream 10,000) to fit any stack.
  */
 
 import { type ExactNumber, isExactNumber } from './exact-number.ts'
 
-/** A name that came again when its object already had `position` names. */
+/** A repeated key, found when its object had `position` keys. */
 export interface Duplicate {
   readonly name: string
   readonly position: number
@@ -46,7 +46,7 @@ function skipSpace(reader: Reader): void {
   }
 }
 
-/** The first byte of a letter in UTF-8, which is all that Go looks at. */
+/** The first UTF-8 byte of a character, which is all that Go reports. */
 function firstByte(letter: number): number {
   if (letter < 0x80) return letter
   if (letter < 0x800) return 0xc0 | (letter >> 6)
@@ -74,7 +74,7 @@ function quotedLetter(code: number): string {
   return code >= 0x80 && code < 0xa0 ? `'\\u00${code.toString(16)}'` : `'${letter}'`
 }
 
-/** Remembers the first problem: where the text ends, or a letter that is out of place. */
+/** Records the first error: an unexpected end of input or character. */
 function fail(reader: Reader, context: string): undefined {
   const letter = reader.text.codePointAt(reader.at)
   reader.problem ??=
@@ -110,7 +110,7 @@ function readHex(reader: Reader): number {
   return code
 }
 
-/** One escape, the backslash already behind. */
+/** Reads an escape sequence after its backslash. */
 function readEscape(reader: Reader): string {
   const letter = reader.text[reader.at] ?? ''
   const known = ESCAPES[letter]
@@ -122,7 +122,7 @@ function readEscape(reader: Reader): string {
   return known ?? String.fromCharCode(readHex(reader))
 }
 
-/** A string, its quote already behind; half of a surrogate pair becomes U+FFFD. */
+/** Reads a string after its opening quote. A lone surrogate becomes U+FFFD. */
 function readString(reader: Reader): string {
   const { text } = reader
   let result = ''
@@ -144,7 +144,7 @@ function readString(reader: Reader): string {
 
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 
-/** Where a number goes wrong: `-`, `1.`, `1e`. */
+/** The error context for a malformed number: `-`, `1.`, `1e`. */
 function numberContext(read: string): string {
   if (read.endsWith('.')) return 'after decimal point in numeric literal'
   return /[eE][+-]?$/.test(read) ? 'in exponent of numeric literal' : 'in numeric literal'
@@ -189,7 +189,7 @@ function noteDuplicate(reader: Reader, object: object, name: string, position: n
   else reader.duplicates.set(object, [{ name, position }])
 }
 
-/** `"name":`, then the value stands next. */
+/** Reads `"name":`. */
 function readName(reader: Reader): string | undefined {
   skipSpace(reader)
   if (reader.text.charCodeAt(reader.at) !== QUOTE) return fail(reader, 'looking for beginning of object key string')
@@ -202,7 +202,7 @@ function readName(reader: Reader): string | undefined {
   return name
 }
 
-/** `__proto__` is a name like any other. */
+/** Treats `__proto__` as an ordinary key. */
 function put(object: Record<string, unknown>, name: string, value: unknown): void {
   if (name !== '__proto__') object[name] = value
   else Object.defineProperty(object, name, { value, enumerable: true, configurable: true, writable: true })
@@ -281,7 +281,7 @@ export function parseJson(text: string): ParsedJson {
   return { value, ...(reader.duplicates && { duplicates: reader.duplicates }) }
 }
 
-/** The value with plain numbers only; the very same where there was nothing else. */
+/** Converts exact numbers to plain ones. Returns the same reference if there are none. */
 export function withPlainNumbers(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (isExactNumber(value)) return value.valueOf()

@@ -1,5 +1,5 @@
 /**
- * The form in which programs of Kubernetes write down what happens: `E0105 09:10:00.000000       1 scraper.go:149] …`
+ * The klog line format: `E0105 09:10:00.000000       1 scraper.go:149] …`
  *
  * Upstream: k8s.io/klog/v2
  */
@@ -7,7 +7,7 @@ import { type Millis, unixTimestamp } from './time.ts'
 
 export type LogLevel = 'E' | 'F' | 'I' | 'W'
 
-/** `at` counts from 1970. The first process of a container has the id 1. */
+/** `at` is a Unix time. The main process of a container has PID 1. */
 export function klogLine(level: LogLevel, at: Millis, where: string, text: string, process = 1): string {
   const [date = '', time = ''] = unixTimestamp(at).slice(0, -1).split('T')
   const [, month, day] = date.split('-')

@@ -1,2 +1,2 @@
-/** As logs, listings and dates shorten them in English. */
+/** English month abbreviations. */
 export const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']

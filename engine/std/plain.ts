@@ -1,9 +1,6 @@
-/**
- * Worlds are plain data. In development what the reducer returns is frozen and refused if it is anything else, so that a
- * mutation or a function in it fails where it is made and not where it is read.
- */
+/** Checks in development that a world is immutable plain data, so a violation fails where it is introduced. */
 
-/** Freezes `value` and all below it; throws at the first thing that JSON could not bring back. */
+/** Deep-freezes `value`. Throws on anything that would not survive a JSON round trip. */
 export function freezePlain<T>(value: T, path = 'world'): T {
   if (typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint')
     throw new Error(`${path} is a ${typeof value}: a world is plain data`)

@@ -1,9 +1,9 @@
 /**
- * Amounts of resources: `100m` of a processor, `64Mi` of memory, exact to a billionth. A quantity keeps the family of
- * its suffix (decimal, binary, exponent) and has one canonical text, which is what the API stores and prints.
+ * Resource quantities such as `100m` CPU or `64Mi` of memory, exact to 10^-9. A quantity keeps its format (decimal,
+ * binary or exponent) and has one canonical string, which the API stores. Values above 2^53 lose precision only when
+ * converted to a number.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go
- * Left out: nothing that a text can hold; amounts beyond 2^53 lose digits only where they are asked for as numbers.
  */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
 
@@ -12,7 +12,7 @@ export interface Quantity {
   readonly amount: number | bigint
   readonly exponent: number
   readonly format: QuantityFormat
-  /** As it was written, when upstream takes that as canonical already. */
+  /** The original string, if upstream treats it as canonical. */
   readonly text?: string
 }
 
@@ -40,11 +40,11 @@ function suffixOf(text: string): Suffix | undefined {
   return /^[eE][+-]?\d+$/.test(text) ? { power: Number(text.slice(1)), format: 'DecimalExponent' } : undefined
 }
 
-/** Everything in it may be empty, even the number: `m` is no amount of thousandths. */
+/** Every group may be empty, even the number: `m` parses as zero. */
 const WRITTEN = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[+-]?\d*)$/
 
 const MAX_INT64 = 9_223_372_036_854_775_807n
-/** The finest that is kept; what is smaller counts as one of it. */
+/** The smallest exponent. Smaller values round up to 1n. */
 const NANO = -9
 
 const exact = (amount: bigint): number | bigint => {
@@ -59,20 +59,20 @@ const roundedUp = (amount: bigint, divisor: bigint): bigint => {
 
 interface Written {
   readonly negative: boolean
-  /** Without leading zeros, `0` when there are none left. */
+  /** Without leading zeros; `0` if none remain. */
   readonly digits: string
   readonly decimals: string
   readonly suffix: Suffix
 }
 
-/** Upstream takes a text as canonical by a rule of thumb, and prints it again as it was. */
+/** Upstream's heuristic for strings that are printed back unchanged. */
 function countsAsCanonical({ digits, decimals, suffix }: Written, exponent: number): boolean {
   const shifted = digits + decimals
   if (suffix.format === 'BinarySI') return (Number(digits.slice(-3)) & 7) !== 0
   return exponent % 3 === 0 && !shifted.endsWith('000') && shifted[0] !== '0'
 }
 
-/** Few digits: kept as they are. Undefined when they are too many. */
+/** The int64 fast path; undefined if there are too many digits. */
 function small(written: Written, text: string): Quantity | undefined {
   const { negative, digits, decimals, suffix } = written
   const isBinary = suffix.format === 'BinarySI'
@@ -87,7 +87,7 @@ function small(written: Written, text: string): Quantity | undefined {
   return countsAsCanonical(written, exponent) ? { ...quantity, text } : quantity
 }
 
-/** Many digits: rounded up to billionths, and binary ones are cut at the greatest integer. */
+/** The arbitrary-precision path. Rounds up to 10^-9 and caps binary values at the int64 maximum. */
 function large({ negative, digits, decimals, suffix }: Written): Quantity {
   const isBinary = suffix.format === 'BinarySI'
   let amount = BigInt(digits + decimals) << BigInt(isBinary ? suffix.power : 0)
@@ -118,7 +118,7 @@ function parse(text: string): Quantity | string {
 const parsed = new Map<string, Quantity | string>()
 const PARSED_LIMIT = 10_000
 
-/** The quantity, or what is wrong with the text. Remembers: the same few texts are read again and again. */
+/** Returns the quantity or an error message. Cached, because the same few strings recur. */
 export function readQuantity(text: string): Quantity | string {
   const known = parsed.get(text)
   if (known !== undefined) return known
@@ -133,7 +133,7 @@ export const parseQuantity = (text: string): Quantity | undefined => {
   return typeof quantity === 'string' ? undefined : quantity
 }
 
-/** A quantity that was decoded before, so that it must be one. */
+/** Parses an already validated quantity; throws if it is invalid. */
 export function quantityOf(text: string): Quantity {
   const quantity = readQuantity(text)
   if (typeof quantity === 'string') throw new Error(`${text}: ${quantity}`)
@@ -148,7 +148,7 @@ const quantity = (amount: bigint, exponent: number, format: QuantityFormat): Qua
   format,
 })
 
-/** Both amounts in the finer unit of the two. */
+/** Scales both amounts to the smaller exponent. */
 function aligned(a: Quantity, b: Quantity): readonly [a: bigint, b: bigint, exponent: number] {
   const exponent = Math.min(a.exponent, b.exponent)
   return [atExponent(a, exponent), atExponent(b, exponent), exponent]
@@ -163,7 +163,7 @@ export function compareQuantities(a: Quantity, b: Quantity): number {
   return left < right ? -1 : left > right ? 1 : 0
 }
 
-/** The sum, in the format of the first unless that is nothing. */
+/** The sum has the format of `a`, unless `a` is zero. */
 export function addQuantities(a: Quantity, b: Quantity): Quantity {
   const [left, right, exponent] = aligned(a, b)
   return quantity(left + right, exponent, isZeroQuantity(a) ? b.format : a.format)
@@ -174,7 +174,7 @@ export function subtractQuantities(a: Quantity, b: Quantity): Quantity {
   return quantity(left - right, exponent, isZeroQuantity(a) ? b.format : a.format)
 }
 
-/** How many 10^`exponent` it is, fractions rounded up (away from nothing). */
+/** The value in units of 10^`exponent`, rounded away from zero. */
 function scaledBy(from: Quantity, exponent: number): bigint {
   if (from.exponent >= exponent) return atExponent(from, exponent)
   return roundedUp(BigInt(from.amount), 10n ** BigInt(exponent - from.exponent))
@@ -189,17 +189,17 @@ function scaledNumber(from: Quantity, exponent: number): number {
   return Number(scaledBy(from, exponent))
 }
 
-/** As a whole number: bytes, Pods. Fractions round up. */
+/** Upstream's `Value()`: rounds up to an integer. */
 export const valueOfQuantity = (from: Quantity): number => scaledNumber(from, 0)
 
-/** In thousandths: processors. */
+/** Upstream's `MilliValue()`. */
 export const milliValueOfQuantity = (from: Quantity): number => scaledNumber(from, -3)
 
-/** Rounded up to a multiple of 10^`exponent`; the very same when nothing finer is in it. */
+/** Rounds up to a multiple of 10^`exponent`. Returns the same reference if no rounding is needed. */
 export const roundedQuantity = (from: Quantity, exponent: number): Quantity =>
   from.exponent >= exponent ? from : quantity(scaledBy(from, exponent), exponent, from.format)
 
-/** `amount` without its factors of `factor`, and how many there were. */
+/** Divides out `factor` as often as possible. */
 function withoutFactors(amount: bigint, factor: bigint): readonly [rest: bigint, times: number] {
   let times = 0
   while (amount !== 0n && amount % factor === 0n) {
@@ -222,13 +222,13 @@ function binaryText(whole: bigint): string {
   return `${amount}${BINARY_SUFFIXES[times] ?? ''}`
 }
 
-/** Binary suffixes are for whole amounts from 1024 on. */
+/** Binary suffixes apply only to integers of at least 1024. */
 function isPrintedBinary(from: Quantity, whole: bigint): boolean {
   if (from.format !== 'BinarySI' || (whole > -1024n && whole < 1024n)) return false
   return from.exponent >= 0 || whole * 10n ** BigInt(-from.exponent) === BigInt(from.amount)
 }
 
-/** The canonical text. */
+/** The canonical string. */
 export function quantityText(from: Quantity): string {
   if (from.text !== undefined) return from.text
   if (isZeroQuantity(from)) return '0'

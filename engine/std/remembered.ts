@@ -1,7 +1,4 @@
-/**
- * Pure functions that remember their answers. Objects here are never changed in place, so the same object always has the same answer;
- * nobody can see that it was not worked out anew.
- */
+/** Memoization for pure functions. Objects are immutable, so results can be cached by reference. */
 const ENOUGH = 250
 
 export interface Forgetful<Key extends object, Value> {
@@ -9,12 +6,12 @@ export interface Forgetful<Key extends object, Value> {
   readonly set: (key: Key, value: Value) => void
 }
 
-/** What is known of objects, like a WeakMap; but what nobody asks for while some hundred others come is forgotten. */
+/** A WeakMap with two generations. An entry is evicted if it is not read while a few hundred others are added. */
 export function forgetful<Key extends object, Value>(): Forgetful<Key, Value> {
   let latest = new WeakMap<Key, Value>()
   let earlier = latest
   let left = ENOUGH
-  // Mostly the same is asked several times in a row.
+  // Fast path for repeated lookups of one key.
   let lastKey: Key | undefined
   let lastValue: Value | undefined
   const set = (key: Key, value: Value) => {
@@ -38,7 +35,7 @@ export function forgetful<Key extends object, Value>(): Forgetful<Key, Value> {
   return { get, set }
 }
 
-/** Stands for an answer that is undefined. */
+/** Marks a cached `undefined`. */
 const NONE = Symbol('none')
 
 export function remembered<Argument extends object, Answer>(
@@ -54,7 +51,7 @@ export function remembered<Argument extends object, Answer>(
   }
 }
 
-/** The same for what also follows from something that seldom changes: the last answer is remembered. */
+/** Like `memoize`, with a second argument that rarely changes. Caches only the result for its latest value. */
 export function rememberedWhile<Argument extends object, Basis, Answer>(
   compute: (argument: Argument, basis: Basis) => Answer,
 ): (argument: Argument, basis: Basis) => Answer {
@@ -70,7 +67,7 @@ export function rememberedWhile<Argument extends object, Basis, Answer>(
 
 const MOST_TEXTS = 10_000
 
-/** The same by text, for texts of which there are few: quantities, ranges. Forgets everything when there are too many. */
+/** Memoizes by string, for small domains such as quantities and CIDRs. Clears the cache when it is full. */
 export function rememberedByText<Answer extends object | string | number>(
   compute: (text: string) => Answer,
 ): (text: string) => Answer {

@@ -1,5 +1,5 @@
 /**
- * Sizes and ages as the tools of containers tell them: one unit, and not too exactly.
+ * Approximate sizes and ages, as container tools print them.
  *
  * Upstream: github.com/docker/go-units
  */

@@ -1,10 +1,8 @@
-/**
- * A persistent list that grows at its end. It lies in blocks, so that one more entry copies a few pointers, however many there are.
- */
+/** A persistent append-only list. It is stored in blocks, so an append copies only a few pointers. */
 import { inserted } from './sorted.ts'
 
 export interface Row<T> {
-  /** Full ones, oldest first. */
+  /** Full blocks, oldest first. */
   readonly blocks: readonly (readonly T[])[]
   readonly latest: readonly T[]
 }

@@ -1,12 +1,12 @@
 /**
- * What is different between two versions of a sorted map. Versions share what they have in common, so finding the few
- * entries that changed costs as much as they are, not as much as the map is: the way to keep a dense copy up to date.
+ * Diffs two versions of a sorted map. Shared subtrees are skipped, so the cost depends on the number of changes and not
+ * on the size of the map.
  */
 import { childIndex, emptySorted, type Sorted } from './sorted.ts'
 
 export type VisitDifference<V, K> = (key: K, before: V | undefined, after: V | undefined) => void
 
-/** Tells of every key whose value is not the very same in both, in order. */
+/** Visits, in order, every key whose values are not reference-equal. */
 export function visitDifferences<V, K extends string | number>(
   before: Sorted<V, K>,
   after: Sorted<V, K>,
@@ -17,7 +17,7 @@ export function visitDifferences<V, K extends string | number>(
   else visitPartDifferences([before], [after], visit)
 }
 
-/** Two nodes with the very same keys differ child by child. */
+/** Compares two nodes that share their key array, child by child. */
 function visitAlike<V, K extends string | number>(
   before: Sorted<V, K>,
   after: Sorted<V, K>,
@@ -33,10 +33,10 @@ function visitAlike<V, K extends string | number>(
   }
 }
 
-/** Nodes of a map, in order. */
+/** Subtrees of a map, in order. */
 export type Parts<V, K extends string | number = string> = readonly Sorted<V, K>[]
 
-/** How far somebody has gone through a map: the nodes that lie ahead, the next one last, and how many entries of it he has passed. */
+/** A traversal position: a stack of remaining nodes, and the number of entries consumed from the top one. */
 interface Cursor<V, K extends string | number> {
   readonly ahead: Sorted<V, K>[]
   passed: number
@@ -49,13 +49,13 @@ function passNode<V, K extends string | number>(cursor: Cursor<V, K>): void {
   cursor.passed = 0
 }
 
-/** Its children take the place of the next node. */
+/** Replaces the next node with its children. */
 function openNode<V, K extends string | number>({ ahead }: Cursor<V, K>): void {
   const children = ahead.pop()!.values as Parts<V, K>
   for (let i = children.length - 1; i >= 0; i--) ahead.push(children[i]!)
 }
 
-/** Goes through two leaves side by side, until one of them ends. */
+/** Merges two leaves until one of them ends. */
 function visitLeaves<V, K extends string | number>(
   before: Cursor<V, K>,
   after: Cursor<V, K>,
@@ -76,7 +76,7 @@ function visitLeaves<V, K extends string | number>(
   if (after.passed >= now.size) passNode(after)
 }
 
-/** The same as between two maps, for parts of them, which may be built differently. */
+/** Like `visitDifferences`, for lists of subtrees of any shape. */
 export function visitPartDifferences<V, K extends string | number>(
   oldParts: Parts<V, K>,
   newParts: Parts<V, K>,
@@ -96,7 +96,7 @@ export function visitPartDifferences<V, K extends string | number>(
 }
 
 /**
- * The parts of a map that hold the keys from `first` to `last`, and a few neighbours. Whoever keeps them keeps nothing else of that version
+ * The subtrees that cover the keys from `first` to `last`, plus a few neighbors. Keeping them does not retain the rest
  * of the map.
  */
 export function partsBetween<V, K extends string | number>(map: Sorted<V, K>, first: K, last: K): Parts<V, K> {

@@ -1,11 +1,9 @@
 /**
- * A persistent sorted map: every version stays as it was, and versions share what they have in common.
- * The store, its indexes, every client's view and the agenda are made of it, which is why keeping an old
- * world, or a stale cache, costs a pointer. It is a B+ tree with 32 entries a node; keys are all strings
- * (in UTF-16 order) or all numbers. The nodes are plain data, so a map is written down as JSON as it stands.
+ * A persistent sorted map: a B+ tree with 32 entries per node and structural sharing between versions. The store, its
+ * indexes, informer caches and the agenda use it, so keeping an old version costs one pointer. Keys are all strings (in
+ * UTF-16 order) or all numbers. Nodes are plain JSON data.
  *
- * Left out: merging half-empty nodes after removals; an empty node is dropped, which is enough for a
- * map that is filled again.
+ * Left out: merging underfull nodes after deletes; only empty nodes are dropped.
  */
 export interface Leaf<K extends string | number, V> {
   readonly height: 0
@@ -17,7 +15,7 @@ export interface Leaf<K extends string | number, V> {
 interface Branch<K extends string | number, V> {
   readonly height: number
   readonly size: number
-  /** The least key that was ever below each child. */
+  /** A lower bound on the keys of each child. */
   readonly keys: readonly K[]
   readonly values: readonly Sorted<V, K>[]
 }
@@ -35,8 +33,8 @@ export const emptySorted = <V, K extends string | number = string>(): Sorted<V, 
 export const sortedSize = <V, K extends string | number>(map: Sorted<V, K>): number => map.size
 
 /**
- * Index of the first key that is not less than `key`. There are two of them, word for word the same, because V8 compares fast where it
- * has seen only texts, or only numbers.
+ * The index of the first key that is not less than `key`. Duplicated for strings and numbers so that V8 keeps the
+ * comparison monomorphic.
  */
 function lowerText(keys: readonly string[], key: string): number {
   let low = 0
@@ -63,7 +61,7 @@ function lowerNumber(keys: readonly number[], key: number): number {
 const lowerBound = <K extends string | number>(keys: readonly K[], key: K): number =>
   typeof key === 'string' ? lowerText(keys as readonly string[], key) : lowerNumber(keys as readonly number[], key)
 
-/** Index of the child in which `key` lies or would lie. */
+/** The index of the child that covers `key`. */
 export function childIndex<K extends string | number>(keys: readonly K[], key: K): number {
   const index = lowerBound(keys, key)
   return keys[index] === key || index === 0 ? index : index - 1
@@ -71,10 +69,10 @@ export function childIndex<K extends string | number>(keys: readonly K[], key: K
 
 export const isLeaf = <V, K extends string | number>(node: Sorted<V, K>): node is Leaf<K, V> => node.height === 0
 
-/** No map is higher: it would hold more than there is. */
+/** An upper bound on the height of any real map. */
 const HIGHEST = 12
 
-/** The way down to a key: where it goes on in each node, by height. */
+/** The search path to a key: the slot in each node, by height. */
 interface Way {
   map: unknown
   key: string | number
@@ -82,17 +80,17 @@ interface Way {
 }
 
 /**
- * The ways that were gone last. Whoever looks something up mostly writes it soon, and then nothing has to be compared again. Meanwhile he
- * looks into other maps, which mostly have other sizes.
+ * Recent search paths, hashed by map size. A lookup is usually followed by a write of the same key, which reuses the
+ * path.
  */
 const ways = Array.from({ length: 16 }, (): Way => ({ map: undefined, key: '', slots: new Uint8Array(HIGHEST) }))
 
 const wayIn = ({ size }: Sorted<unknown, string | number>): Way => ways[size & 15]!
 
-/** Where in its leaf the key lies that `leafFor` looked for, or would lie. */
+/** The second result of `leafFor`: the key's slot or insertion point in the leaf. */
 let slot = 0
 
-/** The leaf in which `key` lies or would lie. */
+/** The leaf that covers `key`. */
 function leafFor<V, K extends string | number>(map: Sorted<V, K>, key: K): Leaf<K, V> {
   if (isLeaf(map)) {
     slot = lowerBound(map.keys, key)
@@ -120,7 +118,7 @@ export function getSorted<V, K extends string | number>(map: Sorted<V, K>, key: 
   return slot < keys.length && keys[slot] === key ? values[slot] : undefined
 }
 
-/** Among which keys each name was looked for last, and where it lies there; -1 when it is not among them. */
+/** For each name, the key array that was last searched and the slot in it; -1 if absent. */
 const lastPlaces = new Map<string, { keys: readonly string[]; slot: number }>()
 
 function lookFor(keys: readonly string[], name: string) {
@@ -129,7 +127,7 @@ function lookFor(keys: readonly string[], name: string) {
   return place
 }
 
-/** The same for the few names that are asked for all day, in a small map to which one is seldom added: resources, clients. */
+/** Like `getSorted`, cached for hot names in small maps whose keys rarely change, such as resources and clients. */
 export function getNamed<V>(map: Sorted<V>, name: string): V | undefined {
   if (!isLeaf(map)) return getSorted(map, name)
   const last = lastPlaces.get(name)
@@ -137,7 +135,7 @@ export function getNamed<V>(map: Sorted<V>, name: string): V | undefined {
   return slot < 0 ? undefined : map.values[slot]
 }
 
-/** A key as the map holds it. Texts that say the same are kept twice unless somebody takes care that they are one. */
+/** Returns the map's own copy of a key, to intern equal strings. */
 export function keyInSorted<V, K extends string | number>(map: Sorted<V, K>, key: K): K {
   const known = leafFor(map, key).keys[slot]
   return known === key ? known : key
@@ -160,7 +158,7 @@ const branch = <V, K extends string | number>(
   values: readonly Sorted<V, K>[],
 ): Sorted<V, K> => ({ height, size, keys, values })
 
-/** Looks at every child: only for nodes that are split, or have a new one. */
+/** Sums the sizes of all children; use only for split or extended nodes. */
 function branchOver<V, K extends string | number>(
   height: number,
   keys: readonly K[],
@@ -177,7 +175,7 @@ export function replaced<T>(list: readonly T[], index: number, value: T): readon
   return copy
 }
 
-/** Counted through, because V8's own `toSpliced` takes ten times as long for a list in which it thinks there may be holes. */
+/** Uses a loop, because V8's `toSpliced` is ten times slower on holey arrays. */
 export function inserted<T>(list: readonly T[], index: number, value: T): readonly T[] {
   const copy = new Array<T>(list.length + 1)
   for (let at = 0; at < list.length; at++) copy[at < index ? at : at + 1] = list[at]!
@@ -191,7 +189,7 @@ function removed<T>(list: readonly T[], index: number): readonly T[] {
   return copy
 }
 
-/** A leaf with the same done to keys and values. A set, in which each key is its own value, has one list for both. */
+/** Applies the same change to keys and values. A set shares one array for both. */
 function leafAfter<V, K extends string | number>(
   { keys, values }: Leaf<K, V>,
   change: <T>(list: readonly T[]) => readonly T[],
@@ -200,7 +198,7 @@ function leafAfter<V, K extends string | number>(
   return leaf(changed, keys === (values as unknown) ? (changed as readonly unknown[] as readonly V[]) : change(values))
 }
 
-/** Splits a node in two, under a new one. */
+/** Splits a node in two under a new parent. */
 function halved<V, K extends string | number>(node: Sorted<V, K>, at: number): Sorted<V, K> {
   const part = (from: number, to?: number): Sorted<V, K> =>
     isLeaf(node)
@@ -210,7 +208,7 @@ function halved<V, K extends string | number>(node: Sorted<V, K>, at: number): S
   return branch(node.height + 1, node.size, [left.keys[0]!, right.keys[0]!], [left, right])
 }
 
-/** A node to which something was added at `index`. Appending keeps the left half full, so that growing keys waste nothing. */
+/** Splits a node that overflowed at `index`. An append leaves the left node full, so ascending keys waste no space. */
 const fitting = <V, K extends string | number>(node: Sorted<V, K>, index: number): Sorted<V, K> =>
   node.keys.length <= FANOUT ? node : halved(node, index === FANOUT ? FANOUT : FANOUT >> 1)
 
@@ -226,7 +224,7 @@ function leafWith<V, K extends string | number>(node: Leaf<K, V>, index: number,
   )
 }
 
-/** A branch with another child at `index`: where that one is empty without it, and where it had to be split with both halves. */
+/** Replaces the child at `index`. Drops an empty child, and inserts both halves of a split one. */
 function branchWith<V, K extends string | number>(
   { height, size, keys, values }: Branch<K, V>,
   index: number,
@@ -242,7 +240,7 @@ function branchWith<V, K extends string | number>(
   return fitting(branch(height, now, inserted(lowered, index + 1, right!.keys[0]!), children), index + 1)
 }
 
-/** The node with another leaf at the end of a way. */
+/** Replaces the leaf at the end of a search path. */
 function withLeaf<V, K extends string | number>(
   node: Sorted<V, K>,
   way: Way,
@@ -254,7 +252,7 @@ function withLeaf<V, K extends string | number>(
   return branchWith(node, index, key, withLeaf(node.values[index]!, way, key, leaf))
 }
 
-/** The map with `value` at `key`; the same map if it was there already. Where the root had to be split it is one level higher. */
+/** Sets `key` to `value`. Returns the same map if nothing changes. */
 export function setSorted<V, K extends string | number>(map: Sorted<V, K>, key: K, value: V): Sorted<V, K> {
   const before = leafFor(map, key)
   const after = leafWith(before, slot, key, value)
@@ -266,7 +264,7 @@ export function setSorted<V, K extends string | number>(map: Sorted<V, K>, key: 
   return next
 }
 
-/** The map without `key`; the same map if it was not there. */
+/** Deletes `key`. Returns the same map if it is absent. */
 export function deleteSorted<V, K extends string | number>(map: Sorted<V, K>, key: K): Sorted<V, K> {
   const before = leafFor(map, key)
   if (before.keys[slot] !== key) return map
@@ -324,10 +322,7 @@ export function sortedEntries<V, K extends string | number>(map: Sorted<V, K>, f
   return entries
 }
 
-/**
- * The values at many keys, which come in order: most lie near the last one, so that a thousand keys with one beginning cost little more
- * than reading them. Keys that are not there are passed over.
- */
+/** Looks up sorted keys in one pass, reusing the current leaf. Skips missing keys. */
 export function sortedPicked<V, K extends string | number>(map: Sorted<V, K>, keys: readonly K[]): V[] {
   const picked: V[] = []
   let [node, next]: [Leaf<K, V>, number] = [EMPTY, 0]
@@ -356,7 +351,7 @@ export function lastKey<V, K extends string | number>(map: Sorted<V, K>): K | un
   return node.keys.at(-1)
 }
 
-/** The range of string keys that begin with `prefix`: pass to the functions above as `from`, `to`. */
+/** The exclusive upper bound of the keys that start with `prefix`. */
 export const prefixEnd = (prefix: string): string => `${prefix}\uffff`
 
 export const sortedFrom = <V, K extends string | number>(entries: Iterable<readonly [K, V]>): Sorted<V, K> => {
@@ -365,7 +360,7 @@ export const sortedFrom = <V, K extends string | number>(entries: Iterable<reado
   return map
 }
 
-/** The same with all entries side by side, however many they are: for a map whose keys never change. */
+/** Builds a map as a single leaf of any size, for a fixed set of keys. */
 export function inOneLeaf<V>(entries: Iterable<readonly [string, V]>): Sorted<V> {
   const map = sortedFrom(entries)
   return leaf(sortedKeys(map), sortedValues(map))

@@ -1,20 +1,21 @@
 /**
- * Columns of text, lined up the way Go's tabwriter does it: a cell is what a tab ends, and a column is a run of
- * lines that all have that cell. Every table and every description that kubectl prints is laid out by it.
+ * Aligns columns as Go's tabwriter does: a tab ends a cell, and a column is a run of lines that have that cell. All
+ * kubectl tables and descriptions use it.
  *
- * Upstream: text/tabwriter. Left out: alignment to the right, tabs as padding.
+ * Upstream: text/tabwriter
+ * Left out: right alignment, and tabs as padding.
  */
 export interface TableStyle {
   readonly minimum: number
   readonly padding: number
-  /** A column never gets narrower, even after a line that does not have it. */
+  /** Upstream's RememberWidths: a column never shrinks, even after a line without it. */
   readonly remembers?: true
 }
 
-/** `kubectl get`: columns of at least six letters, three blanks between them. */
+/** `kubectl get`: a minimum width of 6 and a padding of 3. */
 export const LIST_STYLE: TableStyle = { minimum: 6, padding: 3, remembers: true }
 
-/** `kubectl describe`: two blanks. */
+/** `kubectl describe`: a padding of 2. */
 export const DESCRIPTION_STYLE: TableStyle = { minimum: 0, padding: 2 }
 
 const widthOf = (text: string): number => {
@@ -29,7 +30,7 @@ interface Layout {
   readonly lines: readonly (readonly string[])[]
   readonly style: TableStyle
   readonly printed: string[]
-  /** The widest that each column has been. */
+  /** The maximum width of each column so far. */
   readonly widest: number[]
 }
 
@@ -65,7 +66,7 @@ function layOut(layout: Layout, widths: readonly number[], from: number, to: num
   printLines(layout, widths, begin, to)
 }
 
-/** Text with tabs between cells, lined up. */
+/** Aligns tab-separated text. */
 export function alignText(text: string, style: TableStyle): string {
   const lines = text.split('\n').map((line) => line.split('\t'))
   const layout: Layout = { lines, style, printed: [], widest: [] }
@@ -77,10 +78,7 @@ export function alignText(text: string, style: TableStyle): string {
 export const alignRows = (rows: readonly (readonly string[])[], style: TableStyle = LIST_STYLE): string =>
   rows.length === 0 ? '' : alignText(`${rows.map((row) => row.join('\t')).join('\n')}\n`, style)
 
-/**
- * One row after another, where earlier rows have been printed already: columns never get narrower again.
- * Returns the text and the widths to remember.
- */
+/** Aligns rows that continue earlier output, so columns never shrink. Returns the text and the new widths. */
 export function alignRemembering(
   rows: readonly (readonly string[])[],
   remembered: readonly number[],

@@ -1,12 +1,12 @@
 /**
- * Virtual time. A world begins at `EPOCH` and counts whole milliseconds; nothing in the engine reads a clock.
- * Timestamps in objects are written from it in the two forms the API uses.
+ * Virtual time, in whole milliseconds since `EPOCH`, and its conversion to the API's timestamp formats. The engine
+ * never reads a real clock.
  */
 import { rememberedByText } from './remembered.ts'
 
 export type Millis = number
 
-/** When every world begins: 2026-01-05T09:00:00Z, a Monday morning. */
+/** 2026-01-05T09:00:00Z, a Monday. */
 export const EPOCH: Millis = 1_767_603_600_000
 
 export const seconds = (count: number): Millis => count * 1000
@@ -42,10 +42,13 @@ function clockOf(unix: Millis): string {
   return `${pad(Math.floor(second / 3600), 2)}:${pad(Math.floor(second / 60) % 60, 2)}:${pad(second % 60, 2)}`
 }
 
-/** The latest that were asked for, by their seconds: mostly now, and when something began. */
+/** A cache of recent timestamps, by second. */
 const latest = Array.from({ length: 16 }, () => ({ second: Number.NaN, text: '' }))
 
-/** metav1.Time of an instant of Unix time: `2026-01-05T09:00:00Z`. Joined in one go, because engines compare texts slowly that are made of pieces. */
+/**
+ * Formats a Unix time as metav1.Time: `2026-01-05T09:00:00Z`. `join` yields a flat string, which compares faster than a
+ * concatenated one.
+ */
 export function unixTimestamp(unix: Millis): string {
   const second = Math.floor(unix / 1000)
   const known = latest[second & 15]!
@@ -56,17 +59,17 @@ export function unixTimestamp(unix: Millis): string {
   return known.text
 }
 
-/** metav1.Time of a world's instant. */
+/** Formats a virtual time as metav1.Time. */
 export const timestamp = (now: Millis): string => unixTimestamp(EPOCH + now)
 
-/** `2026/01/05 09:00:00`, as Go's log and nginx begin their lines. */
+/** `2026/01/05 09:00:00`, the prefix of Go and nginx log lines. */
 export const slashedTime = (now: Millis): string => timestamp(now).slice(0, -1).replaceAll('-', '/').replace('T', ' ')
 
-/** metav1.MicroTime of a world's instant: `2026-01-05T09:00:00.123000Z`. */
+/** Formats a virtual time as metav1.MicroTime: `2026-01-05T09:00:00.123000Z`. */
 export const microTimestamp = (now: Millis): string =>
   `${timestamp(now).slice(0, -1)}.${pad((EPOCH + now) % 1000, 3)}000Z`
 
-/** Nanoseconds since 1970 in hexadecimal, which ends the name of an Event. An ordinal keeps two in one instant apart. */
+/** The suffix of an Event name: Unix nanoseconds in hexadecimal. `ordinal` distinguishes Events of the same instant. */
 export const nanosecondName = (now: Millis, ordinal: number): string =>
   (BigInt(EPOCH + now) * 1_000_000n + BigInt(ordinal)).toString(16)
 
@@ -80,7 +83,7 @@ const daysBefore = (year: number, month: number, day: number): number => {
 
 const RFC3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d+))?(?:[Zz]|([+-])(\d\d):(\d\d))$/
 
-/** NaN if it is none. Thousands of objects bear the same few times. */
+/** Returns NaN for invalid input. Memoized, because many objects share a timestamp. */
 const readUnix = rememberedByText((text: string): Millis => {
   const match = RFC3339.exec(text)
   if (!match) return Number.NaN
@@ -91,13 +94,13 @@ const readUnix = rememberedByText((text: string): Millis => {
   return daysBefore(Number(year), Number(month), Number(day)) * DAY + clock * 1000 + millis
 })
 
-/** Unix milliseconds of an RFC 3339 time, or undefined if it is none. */
+/** Parses RFC 3339 to Unix milliseconds; undefined if invalid. */
 export function parseUnix(text: string): Millis | undefined {
   const unix = readUnix(text)
   return Number.isNaN(unix) ? undefined : unix
 }
 
-/** The world's instant of a timestamp in an object; undefined if it does not parse. */
+/** Parses a timestamp to virtual time; undefined if invalid. */
 export function instantOf(text: string): Millis | undefined {
   const unix = parseUnix(text)
   return unix === undefined ? undefined : unix - EPOCH

@@ -1,6 +1,6 @@
 /**
- * Values as they stand in a manifest: JSON, with whole numbers beyond what a double can hold kept exact, because people
- * read them back in `-o yaml`. A tree is turned into plain JSON only when it leaves for the API server.
+ * JSON values as they appear in manifests. Integers beyond double precision are bigints, so `-o yaml` prints them
+ * exactly; they become plain numbers when sent to the API server.
  */
 export type Tree = null | boolean | number | bigint | string | readonly Tree[] | TreeMap
 
@@ -15,17 +15,17 @@ export const isList = (value: unknown): value is readonly Tree[] => Array.isArra
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** Keys in the order Go's encoding/json writes those of a map. */
+/** Keys in the order in which Go's encoding/json writes a map. */
 export const sortedKeysOf = (map: object): string[] => Object.keys(map).sort(compareText)
 
-/** The same value with every map's keys in order, as an object without a Go type is printed. */
+/** Sorts all keys recursively, as an unstructured object is printed. */
 export function sortedTree(value: Tree): Tree {
   if (isList(value)) return value.map(sortedTree)
   if (!isMap(value)) return value
   return Object.fromEntries(sortedKeysOf(value).map((key) => [key, sortedTree(value[key]!)]))
 }
 
-/** Plain JSON of a tree: exact integers become the nearest double. */
+/** Converts bigints to the nearest double. */
 export function plainTree(value: Tree): Exclude<Tree, bigint> {
   if (typeof value === 'bigint') return Number(value)
   if (isList(value)) return value.map(plainTree)
@@ -33,7 +33,7 @@ export function plainTree(value: Tree): Exclude<Tree, bigint> {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plainTree(item)]))
 }
 
-/** What stands at a path of keys, or undefined. */
+/** The value at a path, or undefined. */
 export function treeAt(value: unknown, ...path: readonly (string | number)[]): Tree | undefined {
   let here = value
   for (const step of path) {
@@ -43,7 +43,7 @@ export function treeAt(value: unknown, ...path: readonly (string | number)[]): T
   return here as Tree | undefined
 }
 
-/** The value with something else at a path; maps on the way are made where they are missing. */
+/** Sets the value at a path, creating missing objects. */
 export function withTreeAt(value: Tree | undefined, path: readonly (string | number)[], leaf: Tree): Tree {
   const [step, ...rest] = path
   if (step === undefined) return leaf

@@ -1,7 +1,6 @@
 /**
- * The difference of two texts as hunks of lines, found as Python's difflib finds it, which is what the API server's own library does:
- * the longest common block first, then to its left and to its right. Lines that occur too often in a long text are no
- * anchors.
+ * Unified diffs with difflib's algorithm, which the API server also uses: find the longest common block, then recurse
+ * on both sides. In long texts, very frequent lines do not anchor a match.
  *
  * Upstream: github.com/pmezard/go-difflib
  */
@@ -15,7 +14,7 @@ interface Block {
 
 const POPULAR_LENGTH = 200
 
-/** Where each line stands in `b`, popular lines left out. */
+/** The positions of each line in `b`, except popular lines. */
 function placesOf(b: Lines): ReadonlyMap<string, readonly number[]> {
   const places = new Map<string, number[]>()
   for (const [index, line] of b.entries()) {
@@ -35,7 +34,7 @@ interface Range {
   readonly bHigh: number
 }
 
-/** The longest common run of anchors, the earliest of several. */
+/** The longest matching block; the earliest one wins a tie. */
 function longestRun(
   a: Lines,
   places: ReadonlyMap<string, readonly number[]>,
@@ -57,7 +56,7 @@ function longestRun(
   return best
 }
 
-/** Lines that are no anchors still belong to a run that they touch. */
+/** Extends a block over adjacent equal lines that are not anchors. */
 function grown(a: Lines, b: Lines, { aLow, aHigh, bLow, bHigh }: Range, run: Block): Block {
   let { a: start, b: other, size } = run
   while (start > aLow && other > bLow && a[start - 1] === b[other - 1]) {
@@ -88,7 +87,7 @@ interface Change extends Range {
   readonly equal: boolean
 }
 
-/** Both texts from beginning to end, as equal and changed stretches in turn. */
+/** Covers both texts with alternating equal and changed ranges. */
 function changesOf(a: Lines, b: Lines): readonly Change[] {
   const changes: Change[] = []
   let [i, j] = [0, 0]
@@ -104,7 +103,7 @@ function changesOf(a: Lines, b: Lines): readonly Change[] {
   return merged(changes)
 }
 
-/** Neighbouring equal stretches are one. */
+/** Merges adjacent equal ranges. */
 function merged(changes: readonly Change[]): readonly Change[] {
   const result: Change[] = []
   for (const change of changes) {
@@ -127,7 +126,7 @@ const head = (change: Change, context: number): Change => ({
   bHigh: Math.min(change.bHigh, change.bLow + context),
 })
 
-/** Changes with a few equal lines around them; those that touch are one hunk. */
+/** Groups changes into hunks with context lines. */
 function hunksOf(changes: readonly Change[], context: number): readonly (readonly Change[])[] {
   const hunks: Change[][] = []
   let hunk: Change[] = []
@@ -161,7 +160,7 @@ function hunkText(a: Lines, b: Lines, hunk: readonly Change[]): string {
   return title + body.map((line) => `${line}\n`).join('')
 }
 
-/** The hunks, without names of files. */
+/** The hunks, without file headers. */
 export function unifiedDiff(before: string, after: string, context = 3): string {
   const [a, b] = [before.split('\n'), after.split('\n')]
   return hunksOf(changesOf(a, b), context)
@@ -169,7 +168,7 @@ export function unifiedDiff(before: string, after: string, context = 3): string 
     .join('')
 }
 
-/** The line break at the end of a file ends a line and begins none. */
+/** Strips the final newline. */
 const body = (text: string): string => (text.endsWith('\n') ? text.slice(0, -1) : text)
 
 const wholeFile = (mark: string, text: string): string =>

@@ -1,7 +1,9 @@
 /**
- * Archives as `tar` makes them, which is also how `kubectl cp` carries files. An archive is bytes; here each is one character of a text.
+ * Reads and writes tar archives, which `kubectl cp` also uses. An archive is a binary string with one character per
+ * byte.
  *
- * Upstream: POSIX ustar. Left out: owners and times of members.
+ * Upstream: POSIX ustar
+ * Left out: owners and modification times.
  */
 import { utf8Bytes } from './base64.ts'
 
@@ -26,7 +28,6 @@ export const DIRECTORY = '5'
 const FILE = '0'
 const LONG_NAME = 'L'
 
-/** What is in an archive. */
 export function membersOf(archive: string): readonly Member[] {
   const members: Member[] = []
   let longName: string | undefined
@@ -51,7 +52,7 @@ export function membersOf(archive: string): readonly Member[] {
   return members
 }
 
-/** Bytes that are no text, one letter each; and back. */
+/** Converts bytes to a binary string. */
 export const lettersFor = (bytes: readonly number[]): string => bytes.map((byte) => String.fromCharCode(byte)).join('')
 
 export const bytesIn = (text: string): number[] => Array.from(text, (letter) => letter.charCodeAt(0))
@@ -67,7 +68,7 @@ function headerOf(name: string, mode: number, size: number, kind: string): strin
   return `${front}${octal(sum, 7)} ${back}`
 }
 
-/** A text as a file of the archive. */
+/** Encodes a text file as an archive member. */
 export function fileMember(name: string, mode: number, text: string): string {
   const bytes = lettersFor(utf8Bytes(text))
   return headerOf(name, mode, bytes.length, FILE) + padded(bytes, blocksFor(bytes.length))
@@ -75,5 +76,5 @@ export function fileMember(name: string, mode: number, text: string): string {
 
 export const folderMember = (name: string, mode: number): string => headerOf(`${name}/`, mode, 0, DIRECTORY)
 
-/** What stands behind the last member. */
+/** The end-of-archive marker. */
 export const ARCHIVE_END = '\0'.repeat(2 * BLOCK)

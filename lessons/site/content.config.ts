@@ -1,11 +1,14 @@
-/** Where the pages come from: lessons by module, exams, and the pages around them; one file for each language. */
+/** The Astro content collection: lessons, exams and other pages, with one file per language. */
 
 import { defineCollection } from 'astro:content'
 import { docsSchema } from '@astrojs/starlight/schema'
 import { glob } from 'astro/loaders'
 import { z } from 'astro/zod'
 
-/** `01-pods/03-your-first-pod/zh-cn.mdx` → `zh-cn/pods/your-first-pod`. English stands at the root, a language's first page at its name. */
+/**
+ * `01-pods/03-your-first-pod/zh-cn.mdx` → `zh-cn/pods/your-first-pod`. English pages are at the root, and a locale's
+ * index page is named after the locale.
+ */
 function pageId(entry: string): string {
   const [, path = '', locale = ''] = /^(?:pages\/)?(.*)\/([^/]+)\.mdx$/.exec(entry) ?? []
   const name = path.replace(/(^|\/)\d+-/g, '$1')
@@ -13,22 +16,22 @@ function pageId(entry: string): string {
   return name === 'index' ? locale : `${locale}/${name}`
 }
 
-/** What stands beside the text: a named cluster, or that of an exercise. */
+/** The cluster shown next to the text: a preset, or that of an exercise. */
 const stage = z.object({
   preset: z.string().optional(),
   exercise: z.string().optional(),
-  /** A playground: the visitor chooses the cluster. */
+  /** A playground, in which the user selects the preset. */
   free: z.boolean().default(false),
 })
 
 const ours = z.object({
   stage: stage.optional(),
-  /** The number in the curriculum. */
+  /** The lesson's number in the curriculum. */
   lesson: z.number().optional(),
   minutes: z.number().optional(),
-  /** The page is an exam: its questions begin with this name, and so many points of 100 pass. */
+  /** Marks an exam page. `id` is the prefix of its questions, and `pass` the passing score out of 100. */
   exam: z.object({ id: z.string(), pass: z.number() }).optional(),
-  /** The page brings its own heading. */
+  /** The page renders its own heading. */
   bare: z.boolean().default(false),
 })
 

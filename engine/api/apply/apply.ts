@@ -1,6 +1,6 @@
 /**
- * Server-side apply: a manager says what it wants of an object, and only that. What it says becomes its own; what it no longer says
- * is given up; where somebody else owns a field that would change, they are in conflict, unless force decides.
+ * The server-side apply algorithm. The manager owns the fields in its configuration and releases those it omits.
+ * Changing another manager's field is a conflict unless forced.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, apimachinery/pkg/util/managedfields
  */
@@ -24,10 +24,10 @@ import { type Json, SERVER_FIELDS, type Shape } from './shape.ts'
 export interface Configuration {
   readonly live: Json
   readonly config: Json
-  /** Of the whole type, and without what nobody owns. */
+  /** `shape` is the full type. `ownedShape` omits unmanaged fields. */
   readonly shape: Shape
   readonly ownedShape: Shape
-  /** Paths that this door does not write. */
+  /** Paths that this subresource cannot write. */
   readonly ignored: FieldSet
 }
 
@@ -69,7 +69,7 @@ function conflictStatus(found: readonly Conflict[]): Status {
   return failure(409, 'Conflict', conflictText(conflicts, causes.length), { causes })
 }
 
-/** What would change hands if this configuration were applied. */
+/** The merged value and the ownership changes of an apply. */
 interface Outcome {
   readonly value: Json
   readonly set: FieldSet
@@ -95,7 +95,7 @@ function outcome(entries: Entries, who: Manager, configuration: Configuration): 
   return { value, set, changed, removed, conflicts }
 }
 
-/** The entries afterwards: what others lost is taken from them, what is applied is the manager's. What is new has no entries yet. */
+/** Removes changed fields from other managers and records the applier's set. */
 function entriesAfter(entries: Entries, who: Manager, { set, changed, removed }: Outcome, time: string): Entries {
   const own = entries.find((entry) => isSameManager(entry, who))
   const others = entries

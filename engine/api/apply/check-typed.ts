@@ -1,6 +1,5 @@
 /**
- * Whether a configuration that someone applies has the shape of its type: apply cannot own fields that it does not
- * know, nor two items of one name.
+ * Type-checks an apply configuration: it rejects undeclared fields, wrong types and duplicate list keys.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/validate.go
  */
@@ -30,7 +29,7 @@ const goType = (value: Json): string => {
   return GO_TYPES[typeof value] ?? 'map[string]interface {}'
 }
 
-/** How Go prints the box in which a value comes. */
+/** Go's formatting of the value wrapper. */
 const boxed = (value: Json): string => `&{${goValue(value)}}`
 
 type Kind = 'numeric' | 'string' | 'boolean' | 'list' | 'map' | 'scalar' | 'anything'
@@ -67,7 +66,6 @@ const EXPECTED: Readonly<Record<Kind, (value: Json) => string | undefined>> = {
 const at = (path: string, mistake: string | undefined): readonly string[] =>
   mistake === undefined ? NONE : [`${path}: ${mistake}`]
 
-/** Fields come in order of their names, as upstream's maps are walked. */
 function fieldMistakes(value: JsonMap, struct: StructShape, path: string): readonly string[] {
   return Object.keys(value).flatMap((name) => {
     const shape = fieldOf(struct, name)
@@ -79,7 +77,7 @@ function itemName(shape: KeyedShape | SetShape, item: Json): string | undefined 
   return shape.is === 'keyed' ? itemElement(shape, item) : valueElement(item)
 }
 
-/** Why an item has no name by which it could be owned. */
+/** The error for an associative list item without usable keys. */
 function nameless({ keys, defaults }: KeyedShape, item: Json): string | undefined {
   if (item === null) return 'may not have a null element'
   if (!isMap(item)) return 'may not have non-map elements'
@@ -116,7 +114,7 @@ function mistakesIn(value: Json, shape: Shape, path: string): readonly string[] 
   return Object.keys(value).flatMap((key) => mistakesIn(value[key], shape.item, `${path}.${key}`))
 }
 
-/** What is wrong, in one text; undefined if nothing is. */
+/** All errors in one message, or undefined if there are none. */
 export function typedMistake(value: Json, shape: Shape): string | undefined {
   const mistakes = mistakesIn(value, shape, '')
   if (mistakes.length === 0) return undefined

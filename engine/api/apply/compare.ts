@@ -1,6 +1,6 @@
 /**
- * What changed between two versions of an object, as sets of paths. Everything in this file walks the two versions side by side and
- * turns away where they share a pointer, so the cost is that of the change, not of the object.
+ * Diffs two versions of an object into field sets. Reference-equal subtrees are skipped, so the cost is proportional to
+ * the change.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go
  */
@@ -26,10 +26,10 @@ import {
 const isEmpty = (value: Json): boolean =>
   value === undefined || value === null || (Array.isArray(value) ? value.length === 0 : isEmptyMap(value as object))
 
-/** How the parts of a container are reached: a walk tells each part of `parts` with its element and shape. */
+/** Called for each child of a container with its path element and shape. */
 type Visit = (element: string, part: Json, shape: Shape) => void
 
-/** `f:name`; there are few names, and they are asked for all the time. */
+/** Interns `f:name` strings. */
 const fieldElement = rememberedByText((name) => `f:${name}`)
 
 const SCALAR: Shape = { is: 'leaf', of: 'any' }
@@ -57,7 +57,7 @@ function visitItems(list: readonly Json[], shape: KeyedShape, visit: Visit): voi
   }
 }
 
-/** What a comparison gave, if the same two values were compared before. */
+/** The cached result for these two values, if any. */
 function known(old: Json | undefined, now: object, shape: Shape): FieldSet | 'unknown' {
   if (shape.is !== 'struct' || !shape.memory) return 'unknown'
   const compared = shape.memory.get(now)
@@ -69,7 +69,7 @@ function keep(old: Json | undefined, now: object, shape: Shape, set: FieldSet): 
   return set
 }
 
-/** Every path of something that was not there before: its parts, and itself. */
+/** The set of a newly added value and all its descendants. */
 function wholeSet(value: Json, shape: Shape): FieldsV1 {
   if (isOne(value, shape) || isEmpty(value)) return LEAF
   const before = known(undefined, value as object, shape)
@@ -105,7 +105,7 @@ const NO_ITEMS: readonly Json[] = []
 const isSameItem = (a: Json, b: Json, shape: KeyedShape | SetShape): boolean =>
   shape.is === 'keyed' && shape.keys.every((key) => (a as JsonMap)?.[key] === (b as JsonMap)?.[key])
 
-/** Items are mostly where they were; only when they are not, the others are searched. */
+/** Checks the same index first, because items rarely move. */
 function counterpart(old: readonly Json[], index: number, item: Json, shape: KeyedShape | SetShape): Json | undefined {
   const same = old[index]
   if (same !== undefined && isSameItem(same, item, shape)) return same
@@ -141,7 +141,7 @@ function overParts(old: Json, now: Json, shape: Shape, compare: Compare): FieldS
   return changedItems((old ?? NO_ITEMS) as readonly Json[], now as readonly Json[], shape, compare)
 }
 
-/** The paths that were added or got another value. */
+/** The paths that were added or modified. */
 export function changedSet(old: Json | undefined, now: Json | undefined, shape: Shape): FieldSet {
   if (old === now || now === undefined) return undefined
   if (old === undefined) return wholeSet(now, shape)
@@ -159,7 +159,7 @@ function hasChangedItem(old: readonly Json[], now: readonly Json[], shape: Keyed
   )
 }
 
-/** Whether there is any such path. */
+/** Whether `changedSet` would be non-empty. */
 export function hasChanged(old: Json | undefined, now: Json | undefined, shape: Shape): boolean {
   if (old === now || now === undefined) return false
   if (old === undefined) return true
@@ -182,7 +182,10 @@ export function removedSet(old: Json | undefined, now: Json | undefined, shape: 
   return overParts(now, old, shape, (after, before, below) => removedSet(before, after, below))
 }
 
-/** Every path that a configuration names: unlike `wholeSet`, a struct or list with parts is not itself named. */
+/**
+ * The field set of an apply configuration. Unlike in `wholeSet`, non-empty structs and lists are not members
+ * themselves.
+ */
 export function namedSet(value: Json, shape: Shape): FieldSet {
   if (isOne(value, shape)) return LEAF
   if (value === null || value === undefined) return undefined
@@ -198,7 +201,7 @@ export function namedSet(value: Json, shape: Shape): FieldSet {
 const isEmptyPart = (part: Json): boolean =>
   part === null || (typeof part === 'object' && !Array.isArray(part) && isEmptyMap(part as object))
 
-/** Items of maps and lists are named themselves, fields of structs only when there is nothing in them. */
+/** Map and list items are always members. Struct fields are members only when empty. */
 function namedPart(part: Json, shape: Shape, item: boolean): FieldSet {
   const named = namedSet(part, shape)
   return item || isEmptyPart(part) ? withSelfMember(named) : named

@@ -1,10 +1,8 @@
 /**
- * Sets of field paths, in the very form in which `managedFields` stores them: `{"f:spec": {"f:replicas": {}}}`. Sets
- * that many objects have in common are one pointer, and every operation returns the pointer it was given where nothing
- * changes, so that most of them look at a handful of entries.
+ * Field sets in the FieldsV1 format of `managedFields`: `{"f:spec": {"f:replicas": {}}}`. Common sets are interned, and
+ * operations return the same reference when nothing changes.
  *
- * A node without entries stands for the path itself; a node with entries stands for its own path only if it
- * has the entry `.`. The empty set is `undefined`.
+ * An empty node is a member. A non-empty node is a member only if it has the entry `.`. The empty set is `undefined`.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/fieldpath
  */
@@ -48,11 +46,9 @@ const inOrder = (entries: readonly Entry[]): readonly Entry[] => [...entries].so
 
 export const setFrom = (entries: readonly Entry[]): FieldSet => nodeWith(inOrder(entries))
 
-// ---- building a set entry by entry ----
-
 /**
- * A set being built. The same entries in the same order lead to the same step, which remembers its set: that is how sets come
- * to be shared. Entries that no other object has (an address) are not remembered.
+ * A node of the interning trie. The same entries in the same order reach the same step, which caches its set. Entries
+ * unique to one object, such as IP addresses, are not interned.
  */
 export interface Step {
   readonly before: Step | undefined
@@ -76,14 +72,13 @@ const newStep = (before: Step | undefined, element: string, below: FieldsV1, isS
   isKnown: before === undefined,
 })
 
-/** The memory is cut off when it holds this many sets: a pure function that forgets is the same function. */
+/** The trie is reset at this size, which does not affect results. */
 const MOST_SETS = 100_000
 
 let shared = new WeakSet<FieldsV1>([LEAF])
 let start = newStep(undefined, '', LEAF, true)
 let remembered = 0
 
-/** Where every set begins. */
 export function emptyStep(): Step {
   if (remembered > MOST_SETS) {
     shared = new WeakSet<FieldsV1>([LEAF])
@@ -93,7 +88,7 @@ export function emptyStep(): Step {
   return start
 }
 
-/** Items that are told apart by what only one object has. */
+/** List items keyed by a value that is unique to one object. */
 const isUnique = (element: string): boolean => !element.startsWith('f') && /^(v:|k:\{"(ip|uid)")/.test(element)
 
 function leafStep(step: Step, element: string): Step {
@@ -112,7 +107,6 @@ function branchStep(step: Step, element: string, below: FieldsV1): Step {
   return next
 }
 
-/** The step after adding one entry. */
 export function withEntry(step: Step, element: string, below: FieldsV1): Step {
   if (!step.isShared || isUnique(element)) return newStep(step, element, below, false)
   if (below === LEAF) return leafStep(step, element)
@@ -127,7 +121,6 @@ function built(step: Step): FieldSet {
   return nodeWith(inOrder(entries))
 }
 
-/** The set that was built. */
 export function setOf(step: Step): FieldSet {
   if (step.isKnown) return step.set
   step.set = built(step)
@@ -139,16 +132,14 @@ export function setOf(step: Step): FieldSet {
   return step.set
 }
 
-/** The node with these entries, which are in stored order: one for all who have the same. */
+/** The interned node with these entries, which must be in stored order. */
 function sharedNode(entries: readonly Entry[]): FieldSet {
   let step: Step = emptyStep()
   for (const [element, below] of entries) step = withEntry(step, element, below)
   return setOf(step)
 }
 
-// ---- algebra ----
-
-/** Keeps of `a` what `keep` says, entry by entry; `a` itself when that is all. */
+/** Filters `a` entry by entry. Returns `a` itself if nothing is removed. */
 function kept(a: FieldsV1, b: FieldsV1, keep: (a: FieldsV1, b: FieldSet) => FieldSet, self: boolean): FieldSet {
   let same = self === isMember(a)
   const entries: Entry[] = self ? [[SELF, LEAF]] : []
@@ -202,8 +193,6 @@ export function withoutSubtrees(a: FieldSet, b: FieldSet): FieldSet {
 export function equalSets(a: FieldSet, b: FieldSet): boolean {
   return a === b || (a !== undefined && b !== undefined && includes(a, b) && includes(b, a))
 }
-
-// ---- paths as people read them ----
 
 export function elementText(element: string): string {
   const rest = element.slice(2)

@@ -1,6 +1,6 @@
 /**
- * Who last set which field. Every write leaves its manager's name on the paths that it changed, so that a later
- * server-side apply can say with whom it disagrees instead of silently overwriting.
+ * Maintains metadata.managedFields. Every write records its manager on the paths it changed, so that server-side apply
+ * can detect conflicts.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields
  */
@@ -10,7 +10,7 @@ import { changedSet, removedSet } from './compare.ts'
 import { difference, type FieldSet, union, withoutSubtrees } from './field-set.ts'
 import type { Json, Shape } from './shape.ts'
 
-/** Who writes, through which door and in which version. */
+/** The identity of a field manager. */
 export interface Manager {
   readonly manager: string
   readonly operation: 'Apply' | 'Update'
@@ -20,14 +20,14 @@ export interface Manager {
 
 export type Entries = readonly ManagedFieldsEntry[]
 
-/** Appliers keep their identity when they change the version they speak. */
+/** An Apply manager's identity does not include the API version. */
 export const isSameManager = (entry: Partial<Manager>, who: Manager): boolean =>
   entry.manager === who.manager &&
   entry.operation === who.operation &&
   (entry.subresource ?? '') === (who.subresource ?? '') &&
   (who.operation === 'Apply' || entry.apiVersion === who.apiVersion)
 
-/** An entry that owns nothing is written as an empty map, which below the top stands for a path. */
+/** An empty map at the top level is the empty set, not a leaf. */
 export function setOfEntry({ fieldsV1 }: ManagedFieldsEntry): FieldSet {
   for (const _ in fieldsV1) return fieldsV1
   return undefined
@@ -41,7 +41,7 @@ export function withSet(entry: ManagedFieldsEntry, set: FieldSet): ManagedFields
 
 type MakeEntry<Owned> = (who: Manager, owned: Owned, time: string | undefined) => ManagedFieldsEntry
 
-/** What is written alike within one second is one entry, which all its objects share. */
+/** Identical entries written within one second are shared between objects. */
 function sharing<Owned extends object>(make: MakeEntry<Owned>): MakeEntry<Owned> {
   const lastEntries = forgetful<Owned, ManagedFieldsEntry>()
   return (who, owned, time) => {
@@ -54,7 +54,7 @@ function sharing<Owned extends object>(make: MakeEntry<Owned>): MakeEntry<Owned>
   }
 }
 
-/** Who changes nothing owns without a time. */
+/** An apply that changes nothing has no time. */
 export const newEntry = sharing((who, set: FieldsV1, time) => ({
   manager: who.manager,
   operation: who.operation,
@@ -65,7 +65,7 @@ export const newEntry = sharing((who, set: FieldsV1, time) => ({
   ...(who.subresource && { subresource: who.subresource }),
 }))
 
-/** Of one who owns all that is not as it was. */
+/** A compact entry whose manager owns everything that differs from `since`. */
 export const newShortEntry = sharing((who, since: NonNullable<ManagedFieldsEntry['since']>, time) => ({
   manager: who.manager,
   operation: who.operation,
@@ -88,7 +88,7 @@ const byStoredOrder = (a: ManagedFieldsEntry, b: ManagedFieldsEntry): number =>
 export const inStoredOrder = (entries: Entries): Entries =>
   entries.length < 2 ? entries : [...entries].sort(byStoredOrder)
 
-/** As many updaters as are remembered by name; older ones become one entry together. */
+/** Older Update entries beyond this limit are merged into `ancient-changes`. */
 const MOST_UPDATERS = 10
 const ANCIENT = 'ancient-changes'
 
@@ -112,7 +112,10 @@ interface Changes {
   readonly removed: FieldSet
 }
 
-/** Takes from an entry what somebody else has just changed or removed. Who owns a status since some time is the only one who writes there. */
+/**
+ * Removes changed and removed paths from another manager's entry. Compact entries have a sole writer and are
+ * unaffected.
+ */
 const dispossessed = (entry: ManagedFieldsEntry, { changed, removed }: Changes): ManagedFieldsEntry | undefined =>
   entry.since ? entry : withSet(entry, difference(difference(setOfEntry(entry), changed), removed))
 
@@ -152,8 +155,8 @@ function afterChanges(entries: Entries, who: Manager, changes: Changes, time: st
 }
 
 /**
- * The entries after an update from `old` to `now`; the same entries if nothing changed hands. `ignored` are the paths that this
- * door does not write, whatever the request says.
+ * The entries after an update, or the same entries if nothing changed. `ignored` holds the paths that this subresource
+ * cannot write.
  */
 export function managedAfterUpdate(
   entries: Entries | undefined,

@@ -1,9 +1,8 @@
 /**
- * Puts a configuration onto what is there, and takes out what its manager no longer asks for. Items of named lists keep their places;
- * those that the configuration names follow its order among themselves.
+ * Merges an apply configuration into the live value and prunes fields that its manager no longer specifies.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/{typed,merge}
- * Left out: translating the paths of a manager that speaks another version of the type.
+ * Left out: converting another API version's paths before pruning.
  */
 import { namedSet } from './compare.ts'
 import { difference, type FieldSet, intersection, isMember, LEAF, setFrom, union } from './field-set.ts'
@@ -14,7 +13,7 @@ type List = readonly Json[]
 const elementOf = (shape: Shape, item: Json): string =>
   (shape.is === 'keyed' ? itemElement(shape, item) : valueElement(item)) ?? ''
 
-/** What lies behind a field or key; fields that no schema knows are taken as they are. */
+/** The shape of a child. Undefined for unknown fields, which are copied as they are. */
 const inside = (shape: Shape, name: string): Shape | undefined => {
   if (shape.is === 'struct') return fieldOf(shape, name)
   return shape.is === 'map' || shape.is === 'keyed' ? shape.item : undefined
@@ -29,7 +28,7 @@ function mergeMaps(live: JsonMap, config: JsonMap, shape: Shape): JsonMap {
   return result
 }
 
-/** Where both lists have an item, the configuration's order decides; the others stay where they stood. */
+/** Shared items follow the configuration's order. Other items keep their positions. */
 function mergeLists(live: List, config: List, shape: Shape): List {
   const names = live.map((item) => elementOf(shape, item))
   const wanted = config.map((item) => elementOf(shape, item))
@@ -59,7 +58,6 @@ function mergeLists(live: List, config: List, shape: Shape): List {
 const mergedItem = (live: Json, config: Json, shape: Shape): Json =>
   shape.is === 'keyed' ? merged(live, config, shape.item) : config
 
-/** The configuration onto the live value. */
 export function merged(live: Json, config: Json, shape: Shape): Json {
   if (isOne(config, shape) || config === null || live === undefined || live === null || isOne(live, shape))
     return config
@@ -67,7 +65,7 @@ export function merged(live: Json, config: Json, shape: Shape): Json {
   return mergeMaps(live as JsonMap, config as JsonMap, shape)
 }
 
-/** A value without the paths of a set; a container that loses all its parts is null. */
+/** Removes a set's paths. A container that becomes empty turns into null. */
 export function withoutPaths(value: Json, set: FieldSet, shape: Shape): Json {
   if (!set || isOne(value, shape) || value === null || value === undefined) return value
   return Array.isArray(value) ? itemsWithout(value, set, shape) : fieldsWithout(value as JsonMap, set, shape)
@@ -92,7 +90,7 @@ function fieldsWithout(map: JsonMap, set: NonNullable<FieldSet>, shape: Shape): 
   return entries.length > 0 ? Object.fromEntries(entries) : null
 }
 
-/** Fields of structs count as named when something below them is. */
+/** Makes a struct field a member if any of its descendants is. */
 export function withNamedFields(set: FieldSet, shape: Shape | undefined): FieldSet {
   if (!set || set === LEAF) return set
   const entries = Object.entries(set).map(([element, below]) => {
@@ -110,7 +108,7 @@ export function withNamedFields(set: FieldSet, shape: Shape | undefined): FieldS
   return setFrom(entries)
 }
 
-/** Takes out what the manager owned by its last configuration, asks for no more, and nobody else owns. */
+/** Removes fields that were in the manager's last configuration and that no manager owns any more. */
 export function pruned(value: Json, shape: Shape, last: FieldSet, ownedByAnyone: FieldSet): Json {
   if (!last) return value
   const named = (set: FieldSet) => withNamedFields(set, shape)

@@ -8,7 +8,7 @@ import { ownedShape } from './shape.ts'
 
 const shape = ownedShape('core.v1.Pod')
 
-/** Conditions by type; what each says follows from when it last changed. */
+/** Random status changes. A condition's content depends on the step that last changed it. */
 const changes = fc.record(
   {
     phase: fc.constantFrom('Pending', 'Running', 'Failed'),
@@ -46,7 +46,7 @@ const creator: Entries = [
   { manager: 'creator', operation: 'Update', apiVersion: 'v1', time: '0', fieldsV1: { 'f:spec': { 'f:a': {} } } },
 ]
 
-/** Who tells of an object may note something in its metadata too. */
+/** A status writer may also set an annotation. */
 const podWith = ({ note, ...status }: Changed): KubeObject =>
   JSON.parse(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', annotations: { note } }, status }))
 

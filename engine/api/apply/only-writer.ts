@@ -1,9 +1,9 @@
 /**
- * Who alone writes a status owns all in which it differs from what stood there before, and who alone writes an object owns all that it
- * says. So thousands of objects can say who owns them with one and the same entry; which paths those are is worked out when somebody
- * looks, or when somebody else writes there too.
+ * Compact managedFields. The sole writer of a status or of an object owns everything that differs from a baseline
+ * (`since`), so thousands of objects can share one entry. The paths are computed on read, or when another manager
+ * writes.
  *
- * Upstream: nothing; there every entry is written out
+ * Upstream: none
  */
 import type { KubeObject, ManagedFieldsEntry } from '../object.ts'
 import { changedSet, hasChanged } from './compare.ts'
@@ -37,7 +37,10 @@ function ownerOfStatus(entries: Entries): ManagedFieldsEntry | undefined {
   return undefined
 }
 
-/** Whether a field becomes again what it was at first: it is its writer's all the same. Conditions never do, for they bear times. */
+/**
+ * Whether a field returns to its baseline value. The writer would still own it, which a compact entry cannot express.
+ * Conditions never do, because they carry timestamps.
+ */
 function comesBack(since: Fields, old: Fields, now: Fields): boolean {
   for (const name in since) if (now[name] === since[name] && old[name] !== since[name]) return true
   return false
@@ -54,7 +57,7 @@ interface Latest {
 
 const latest = new WeakMap<Entries, Latest>()
 
-/** Many objects have the same entries, and so have them after the same was done to them in the same second. */
+/** Cached, so that objects with the same entries and the same write share the result. */
 function withStatusOwner(entries: Entries, who: Manager, since: Fields, time: string): Entries {
   const known = latest.get(entries)
   if (known?.time === time && known.since === since && isSameManager(known.who, who)) return known.after
@@ -64,7 +67,7 @@ function withStatusOwner(entries: Entries, who: Manager, since: Fields, time: st
   return after
 }
 
-/** The entries after a new status was written by the only one who ever writes it; undefined when it cannot be said shortly. */
+/** The entries after a status update by its sole writer. Undefined if the compact form does not apply. */
 export function afterOnlyWriter(
   entries: Entries,
   { old, now, shape }: Versions<StatusFields>,
@@ -77,7 +80,7 @@ export function afterOnlyWriter(
   return owner?.time === time || !hasChanged(old, now, shape) ? entries : withStatusOwner(entries, who, since, time)
 }
 
-/** The same for who may have noted something in the object's metadata too: for that he has another entry, which is not younger. */
+/** The same for a status update that may also change metadata, which is tracked in a second entry that is no newer. */
 export function afterTeller(
   entries: Entries,
   { old, now, shape }: Versions<WithStatus>,
@@ -92,14 +95,17 @@ export function afterTeller(
   return managedAfterUpdate(told, versions, who, time, undefined)
 }
 
-/** The entry of who made an object. `empty` is what objects of its kind are before anybody has said anything. */
+/** The compact entry of an object's creator. `empty` is the kind's zero value. */
 export const ofMaker = (empty: Fields, who: Manager, time: string): Entries =>
   storedEntries([newShortEntry(who, empty, time)])
 
-/** Whether somebody is known to own the whole object. */
+/** Whether a compact entry covers the whole object. */
 export const hasOneOwner = ([entry]: Entries): boolean => entry?.since !== undefined && !entry.subresource
 
-/** The same after its maker wrote it again; undefined when it cannot be said shortly. Who only takes something away leaves no time. */
+/**
+ * The entries after the creator's update, or undefined if the compact form does not apply. A pure removal keeps the
+ * time.
+ */
 export function afterMaker(
   entries: Entries,
   { old, now, shape }: Versions<KubeObject>,
@@ -119,8 +125,8 @@ const ownedSince = ({ since, subresource }: ManagedFieldsEntry, object: WithStat
 }
 
 /**
- * The entries of an object as everybody knows them; the very same ones where they are stored like that. What the owner of a status has
- * noted elsewhere in the object is stored beside it, and belongs to the same entry.
+ * Expands compact entries and merges a status writer's metadata entry into them. Returns the same reference if there
+ * are none.
  */
 export function spelledOut(entries: Entries, object: WithStatus, shape: Shape): Entries {
   const short = entries.find(({ since }) => since)

@@ -1,7 +1,6 @@
 /**
- * How the API sees a value when it asks who owns which part of it: some things are one value (scalars, atomic lists), some
- * are maps or structs with parts of their own, some are lists whose items have a name. Made from the schema once
- * per type and kept.
+ * The merge schema for field management: atomic values, structs, maps, sets and associative lists. It is derived from
+ * the API schema once per type.
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/schema
  */
@@ -16,7 +15,7 @@ export type JsonMap = { readonly [key: string]: Json }
 export const isMap = (value: Json): value is JsonMap =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** The set that came of comparing a value with another. */
+/** A cached comparison result. */
 export interface Compared {
   readonly old: unknown
   readonly set: FieldSet
@@ -24,25 +23,25 @@ export interface Compared {
 
 export interface LeafShape {
   readonly is: 'leaf'
-  /** What the type system calls it; lists and maps that are one value say so. */
+  /** The scalar type, or 'list' or 'map' for an atomic container. */
   readonly of: Scalar | 'list' | 'map'
-  /** Of a list its items, of a map its fields: nobody owns them, but they have types as well. */
+  /** The element shape of an atomic container, used only for type checking. */
   readonly inside?: () => Shape
 }
 
 export interface StructShape {
   readonly is: 'struct'
-  /** A field without a shape belongs to nobody. */
+  /** A field without a shape is unmanaged. */
   readonly fields: ReadonlyMap<string, Shape | undefined>
-  /** Of fields that have no name here; absent where there are none. Only custom resources have them. */
+  /** The shape of additional properties. Only custom resources have them. */
   readonly others?: Shape
-  /** Types whose values many objects share remember what comparing each gave. An invisible cache. */
+  /** A comparison cache, for types whose values many objects share. */
   readonly memory?: Forgetful<object, Compared>
 }
 
 export interface MapShape {
   readonly is: 'map'
-  /** Anything may stand here, not only a map. */
+  /** Any value is allowed here, not only a map. */
   readonly isFree?: true
   readonly item: Shape
 }
@@ -55,7 +54,7 @@ export interface SetShape {
 export interface KeyedShape {
   readonly is: 'keyed'
   readonly keys: readonly string[]
-  /** Keys that may be left out, and what they are then. */
+  /** Default values of omitted keys. */
   readonly defaults: JsonMap
   readonly item: Shape
 }
@@ -65,7 +64,6 @@ export const fieldOf = ({ fields, others }: StructShape, name: string): Shape | 
 
 export type Shape = LeafShape | StructShape | MapShape | SetShape | KeyedShape
 
-/** Whether a value has no parts to look at. */
 export const isOne = (value: Json, shape: Shape): boolean =>
   shape.is === 'leaf' || (shape.is === 'map' && shape.isFree === true && value !== undefined && !isMap(value))
 
@@ -78,7 +76,7 @@ const isShared = ({ goName }: ObjectType): boolean => goName.endsWith('Spec') ||
 
 const structs = new Map<TypeName, Shape>()
 
-/** The fields are filled in after the struct is known, because types contain themselves. */
+/** The struct is cached before its fields are filled in, because types are recursive. */
 export function structShape(name: TypeName): Shape {
   const known = structs.get(name)
   if (known) return known
@@ -92,7 +90,7 @@ export function structShape(name: TypeName): Shape {
   return shape
 }
 
-/** References are one value each, but for that of a volume to its claim, of which somebody may own a part. */
+/** The granular shape of an atomic struct. PersistentVolume's claimRef uses it, unlike other references. */
 const partsOf = (name: TypeName): StructShape => ({
   is: 'struct',
   fields: new Map(Object.entries(typeOf(name).fields).map(([field, how]) => [field, fieldShape(how)])),
@@ -107,7 +105,7 @@ function listShape(item: FieldType, { listType, listKeys }: Field): Shape {
 
 const ZEROS: Readonly<Partial<Record<Scalar, Json>>> = { string: '', boolean: false, int32: 0, int64: 0 }
 
-/** What a key is when an item leaves it out: its default, or Go's zero where the field is always written. */
+/** An omitted key takes its default, or Go's zero value if the field is always serialised. */
 function keyDefault({ default: given, presence, is }: Field): Json | undefined {
   if (given !== undefined) return given
   return presence === 'always' && 'scalar' in is ? ZEROS[is.scalar] : undefined
@@ -131,7 +129,7 @@ function fieldShape(field: Field): Shape {
   return field.atomic ? wholeOf('map', () => typeShape(field.is)) : typeShape(field.is)
 }
 
-/** What the server itself writes into every object; nobody owns it. */
+/** Metadata fields that are excluded from field management. */
 const SERVER_METADATA = [
   'name',
   'namespace',
@@ -143,7 +141,7 @@ const SERVER_METADATA = [
   'resourceVersion',
 ]
 
-/** The same as paths, to be taken out of the set of an applied configuration. */
+/** The same fields as a set, to subtract from an applied configuration. */
 export const SERVER_FIELDS: FieldSet = {
   'f:apiVersion': {},
   'f:kind': {},
@@ -159,7 +157,7 @@ const without = (shape: Shape, names: readonly string[]): Shape => {
 
 const owned = new Map<TypeName, Shape>()
 
-/** An object of a kind, without the parts that nobody owns. */
+/** A kind's shape without unmanaged fields. */
 export function ownedShape(name: TypeName): Shape {
   let shape = owned.get(name)
   if (!shape) owned.set(name, (shape = ownedParts(structShape(name))))
@@ -178,7 +176,7 @@ const texts = new Map<string, Map<string, string>>()
 
 const MOST_TEXTS = 10_000
 
-/** `k:{"name":"web"}`, the most common form, is kept by key and value. */
+/** Interns the most common path element form, `k:{"name":"web"}`. */
 function nameElement(key: string, value: string): string {
   let known = texts.get(key)
   if (!known) texts.set(key, (known = new Map()))
@@ -190,7 +188,7 @@ function nameElement(key: string, value: string): string {
   return text
 }
 
-/** What a list item is called in a path; undefined if it lacks a key. */
+/** The path element of a list item. Undefined if it has no keys. */
 export function itemElement({ keys, defaults }: KeyedShape, item: Json): string | undefined {
   const map = item as JsonMap
   const first = map?.[keys[0]!]

@@ -1,12 +1,12 @@
 /**
- * What stood in the same place of an object before it was changed, so that what did not change need not be judged again.
+ * Correlates a value with its old value, for validation ratcheting and CEL transition rules.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/common/equality.go
  */
 import { equalJson } from '../equal.ts'
 import { isJsonMap, type Schema } from './inside.ts'
 
-/** What stood in the same place before; undefined where nothing can be said to have. */
+/** Undefined if there is no correlatable old value. */
 export type Before = { readonly value: unknown } | undefined
 
 export function fieldBefore(before: Before, name: string, schema: Schema): Before {
@@ -14,7 +14,7 @@ export function fieldBefore(before: Before, name: string, schema: Schema): Befor
   return isJsonMap(before.value) && name in before.value ? { value: before.value[name] } : undefined
 }
 
-/** Only items that have a name can be found again. */
+/** Only items of map-type lists can be correlated. */
 export function itemBefore(before: Before, item: unknown, schema: Schema): Before {
   if (schema['x-kubernetes-list-type'] !== 'map' || !Array.isArray(before?.value) || !isJsonMap(item)) return undefined
   const keys = schema['x-kubernetes-list-map-keys'] ?? []

@@ -1,6 +1,6 @@
 /**
- * What the rules of a schema may cost. Nobody knows beforehand how long lists will be, so each rule is taken at its worst, as often as the value beside
- * which it stands can be there; limits in the schema make it cheaper.
+ * The estimated cost limits for a CRD's CEL rules. Each rule's worst-case cost is multiplied by its maximum
+ * cardinality, which maxItems and maxProperties reduce.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/{validation,cel_validation}.go
  */
@@ -20,13 +20,13 @@ function overrun(what: string, cost: number, limit: number): string {
   return `${what} exceeds budget by factor of ${factor}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`
 }
 
-/** How often a value can be there; undefined where nothing limits it. */
+/** Undefined means unbounded. */
 type Times = number | undefined
 
 const times = (outside: Times, most: number | undefined): Times =>
   outside === undefined || most === undefined ? undefined : outside * Math.max(most, 0)
 
-/** The rules of a schema and of all that is in it, innermost first, each with what it costs altogether. */
+/** All rules in a schema, innermost first, with their total costs. */
 function rulesIn(beside: Beside, often: Times): readonly ReadExpression[] {
   const { schema, path, lost } = beside
   const { properties = {}, maxItems, maxProperties } = schema
@@ -58,7 +58,6 @@ const tooDear = ({ at, is, cost }: ReadExpression): readonly Problem[] =>
 
 const SHOWN = 4
 
-/** Rules may be cheap enough each, and too dear together. */
 function tooDearTogether(rules: readonly ReadExpression[], path: string): readonly Problem[] {
   const total = rules.reduce((sum, { cost }) => sum + cost, 0)
   if (total <= SCHEMA_LIMIT) return []
@@ -76,7 +75,7 @@ function tooDearTogether(rules: readonly ReadExpression[], path: string): readon
   ]
 }
 
-/** What is wrong with rules as such: that nobody can read them, that they do not fit what is beside them, or that they cost too much. */
+/** Checks that rules compile, have the right type and fit the cost limits. */
 export function unfitRules(schema: Schema, path: string): readonly Problem[] {
   const rules = rulesIn({ schema, path, isWhole: true }, 1)
   return [...rules.flatMap((rule) => [...tooDear(rule), ...rule.problems]), ...tooDearTogether(rules, path)]

@@ -1,6 +1,5 @@
 /**
- * The columns of a custom resource: its definition says where in the object each cell stands. What is not there, or not of the column's
- * type, leaves the cell empty.
+ * additionalPrinterColumns and selectableFields of custom resources. A missing or mistyped value gives an empty cell.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/tableconvertor
  */
@@ -75,7 +74,7 @@ export function customColumns(
 
 const textOf = (value: Tree | undefined): string => (value === undefined || value === null ? '' : printOne(value))
 
-/** What field selectors may name beside the metadata. */
+/** Field selector accessors for the CRD's selectableFields. */
 export function selectableFields(
   paths: readonly { readonly jsonPath: string }[] = [],
 ): NonNullable<AnyStrategy['fields']> {

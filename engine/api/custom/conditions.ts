@@ -1,4 +1,8 @@
-/** What a definition says about itself. Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apihelpers/helpers.go */
+/**
+ * Status conditions of a CustomResourceDefinition.
+ *
+ * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apihelpers/helpers.go
+ */
 import type { CustomResourceDefinition } from '../types.generated.ts'
 
 export type ConditionType = 'NamesAccepted' | 'Established' | 'Terminating'

@@ -1,6 +1,6 @@
 /**
- * Custom resources: kinds whose schema arrives at run time. A definition is read into what the server knows of a kind that is built in, once
- * for each version of the definition that is stored, and everything else works on that.
+ * Turns a CustomResourceDefinition into served kinds and strategies, so that custom resources are handled like built-in
+ * ones. The result is memoized per CRD revision.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go
  */
@@ -22,7 +22,7 @@ const VERBS = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', '
 const LAST_VERBS = VERBS.filter((verb) => !['create', 'patch', 'update'].includes(verb))
 const DOOR_VERBS = ['get', 'patch', 'update']
 
-/** What all objects have is all that the table of types knows of them. */
+/** The built-in schema covers only a custom resource's metadata. */
 const TYPE = 'meta.v1.PartialObjectMetadata'
 
 const doorsOf = (kind: string, { subresources = {} }: CustomResourceDefinitionVersion): readonly Subresource[] => [
@@ -67,7 +67,10 @@ function kindOf(definition: CustomResourceDefinition, version: CustomResourceDef
 export interface Defined {
   /** The versions that are served, the preferred one first. */
   readonly kinds: readonly ServedKind[]
-  /** What discovery tells of: nothing before it is established, and nothing that would last once it is to go. */
+  /**
+   * The kinds shown in discovery: none until the CRD is established, and without create, update and patch while it
+   * terminates.
+   */
   readonly told: readonly ServedKind[]
   readonly strategies: ReadonlyMap<ServedKind, AnyStrategy>
 }
@@ -89,7 +92,7 @@ export const defined = remembered((definition: CustomResourceDefinition): Define
   }
 })
 
-/** As the API server knows resources that are built in; in the preferred version when none is named. */
+/** The resource for a CRD in the given or preferred version. */
 export function resourceOf(definition: CustomResourceDefinition, version?: string) {
   const { kinds, strategies } = defined(definition)
   const served = version === undefined ? kinds[0] : kinds.find((kind) => kind.version === version)
@@ -116,7 +119,7 @@ const byPlace = (a: ServedKind, b: ServedKind): number =>
       ? -1
       : 1
 
-/** What discovery tells of: the better versions of a group first. */
+/** Kinds for discovery, by group and version priority. */
 export const discovered = (definitions: readonly CustomResourceDefinition[]): readonly ServedKind[] =>
   definitions.flatMap((definition) => defined(definition).told).sort(byPlace)
 
@@ -124,7 +127,7 @@ export const shapeOf = remembered((kind: CustomKind): Shape => customShape(schem
 
 export const ownedShapeOf = remembered((kind: CustomKind): Shape => ownedParts(shapeOf(kind)))
 
-/** What those are told who still use an old version. */
+/** The deprecation warning for a version. */
 export function versionWarnings(
   { group, version, kind, custom }: ServedKind,
   others: readonly ServedKind[],
@@ -136,7 +139,6 @@ export function versionWarnings(
   return [`${group}/${version} ${kind} is deprecated${instead}`]
 }
 
-/** Whether an object has fields that this version does not know. */
 export function hasStrangeFields(kind: CustomKind, object: KubeObject): boolean {
   let isStrange = false
   pruned(object as unknown as JsonMap, schemaOf(kind), () => {

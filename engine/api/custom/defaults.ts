@@ -1,5 +1,5 @@
 /**
- * What a schema fills in must itself be what the schema says.
+ * Validates the default values in a CRD schema against that schema.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go
  */

@@ -1,15 +1,14 @@
 /**
- * Objects of a custom resource that somebody else turns from one version into another. While a request is handled that may need it, whoever
- * handles it lends a way to ask; the strategies of the kind find it here, because they are asked from many places that know of no such thing.
+ * The injection point for conversion webhooks. The request handler installs a converter for the duration of a request,
+ * because strategies are called from many places that cannot pass one.
  */
 import type { JsonMap } from './inside.ts'
 
-/** The object in another version, as the resource's owner would have it. */
 export type Convert = (object: JsonMap, apiVersion: string) => JsonMap
 
 let lent: Convert | undefined
 
-/** Lends a way to ask for as long as something is done. */
+/** Runs a function with the converter installed. */
 export function lending<T>(convert: Convert, done: () => T): T {
   const before = lent
   lent = convert
@@ -20,6 +19,6 @@ export function lending<T>(convert: Convert, done: () => T): T {
   }
 }
 
-/** Where nobody can be asked only the version is changed. */
+/** Without a converter, only apiVersion is changed. */
 export const convertedElsewhere: Convert = (object, apiVersion) =>
   lent ? lent(object, apiVersion) : { ...object, apiVersion }

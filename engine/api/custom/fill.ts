@@ -1,6 +1,5 @@
 /**
- * Fills in what a schema says about fields that were left out, from the outside in: a default may bring an object whose own fields have
- * defaults.
+ * Applies a structural schema's defaults top-down, so a default object gets the defaults of its own fields.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go
  */
@@ -28,7 +27,7 @@ function withOwnDefaults(map: JsonMap, properties: NonNullable<Schema['propertie
   return filled ?? map
 }
 
-/** An item, or a field without a name of its own: there is no place for it to be left out, but it may be null. */
+/** List items and additional properties cannot be absent, but a null is defaulted. */
 const filledOther = (value: unknown, schema: Schema | undefined): unknown => {
   if (!schema) return value
   return filled(value === null && !schema.nullable ? (schema.default ?? null) : value, schema)

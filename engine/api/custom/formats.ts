@@ -1,8 +1,9 @@
 /**
- * What the texts of custom resources may be said to be: addresses, times, names of hosts. A format that nobody knows says nothing.
+ * OpenAPI string formats for custom resources. Unknown formats are ignored.
  *
  * Upstream: k8s.io/kube-openapi/pkg/validation/strfmt
- * Left out: `isbn`, `creditcard` and `ssn` are not looked at; of addresses of people and of the web only the form is.
+ * Left out: `bsonobjectid`, `isbn`, `creditcard` and `ssn` are not checked; `email` and `uri` are checked only by
+ * pattern.
  */
 import { parseDuration } from '../../std/duration.ts'
 import { familyOfRange, isIPv4, isIPv6 } from '../validate/families.ts'
@@ -77,10 +78,10 @@ const OF_NUMBERS: Readonly<Record<string, readonly string[]>> = {
 
 const TYPES = ['array', 'boolean', 'object']
 
-/** Dashes in the name of a format mean nothing. */
+/** Dashes in format names are ignored. */
 const plain = (format: string): string => format.replaceAll('-', '')
 
-/** Whether a format says anything about values of this type. Of a type that there is not, it says what it says of numbers. */
+/** Whether the format applies to this type. Unrecognised types accept the numeric formats. */
 export function isKnownFormat(type: string | undefined, format: string): boolean {
   if (type === undefined || type === 'string') return plain(format) in FORMATS || NOT_LOOKED_AT.has(plain(format))
   return (OF_NUMBERS[type] ?? (TYPES.includes(type) ? [] : Object.values(OF_NUMBERS).flat())).includes(format)

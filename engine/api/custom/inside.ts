@@ -1,6 +1,5 @@
 /**
- * Walks a value and its schema side by side. A schema names the fields that an object may have, or says what all its other fields are, or
- * what the items of a list are; whoever changes something on the way gets the very same object back where nothing changed.
+ * Walks a value together with its structural schema. Transformations return the same reference if nothing changes.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/structural.go
  */
@@ -15,7 +14,7 @@ export const isJsonMap = (value: unknown): value is JsonMap =>
 
 const isSchema = (value: unknown): value is Schema => isJsonMap(value)
 
-/** Something is allowed here, and nothing more is said of it. */
+/** A schema that allows any value. */
 export const UNSAID: Schema = { nullable: true }
 
 export const itemSchema = ({ items }: Schema): Schema | undefined => (isSchema(items) ? items : undefined)
@@ -23,7 +22,7 @@ export const itemSchema = ({ items }: Schema): Schema | undefined => (isSchema(i
 export const othersSchema = ({ additionalProperties: others }: Schema): Schema | undefined =>
   isSchema(others) ? others : others === undefined ? undefined : UNSAID
 
-/** Of a field by name; undefined for one that the schema does not know. */
+/** Undefined for an unknown field. */
 export const fieldSchema = (schema: Schema, name: string): Schema | undefined =>
   schema.properties && Object.hasOwn(schema.properties, name) ? schema.properties[name] : othersSchema(schema)
 
@@ -31,10 +30,10 @@ export const keepsUnknown = (schema: Schema): boolean => schema['x-kubernetes-pr
 
 export const isResource = (schema: Schema): boolean => schema['x-kubernetes-embedded-resource'] === true
 
-/** What every object has, whatever the schema says. */
+/** Fields that every object has, regardless of its schema. */
 export const OF_EVERY_OBJECT: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
 
-/** Each field anew; undefined drops it. */
+/** Maps each field. Returning undefined drops it. */
 export function withFields(map: JsonMap, change: (value: unknown, name: string) => unknown): JsonMap {
   let changed: Record<string, unknown> | undefined
   for (const name of Object.keys(map)) {
@@ -52,7 +51,7 @@ export function withItems(list: readonly unknown[], change: (value: unknown, ind
   return changed.every((item, index) => item === list[index]) ? list : changed
 }
 
-/** What is inside a value, each part with its schema and its place; parts that no schema knows are passed over. */
+/** Visits each child that has a schema, with its path. */
 export function eachInside(
   value: unknown,
   schema: Schema,

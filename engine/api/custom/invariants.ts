@@ -1,5 +1,5 @@
 /**
- * What a schema promises beyond types: lists that are sets or maps name nothing twice, and objects inside objects are objects.
+ * Validates unique items in set and map lists, and the TypeMeta and metadata of embedded resources.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{listtype,objectmeta}/validation.go
  */
@@ -10,9 +10,7 @@ import { dns1035Label } from '../validate/formats.ts'
 import { duplicate, invalid, required } from '../validate/problems.ts'
 import { eachInside, isJsonMap, isResource, type JsonMap, type Schema } from './inside.ts'
 
-// ---- lists ----
-
-/** What names an item: the item itself, or its keys. */
+/** An item's identity: its value, or its list-map keys. */
 function nameOf(item: unknown, schema: Schema): unknown {
   if (schema['x-kubernetes-list-type'] !== 'map') return item
   const map = isJsonMap(item) ? item : {}
@@ -20,7 +18,7 @@ function nameOf(item: unknown, schema: Schema): unknown {
   return Object.fromEntries(keys.map((key) => [key, map[key]]))
 }
 
-/** Of several that are alike, the second is told about. */
+/** Only the second occurrence is reported. */
 function repeated(list: readonly unknown[], schema: Schema, place: string): readonly Problem[] {
   const counts = new Map<string, number>()
   return list.flatMap((item, index) => {
@@ -43,8 +41,6 @@ export function listProblems(object: JsonMap, schema: Schema): readonly Problem[
   listsIn(object, schema, '', problems)
   return problems
 }
-
-// ---- objects inside ----
 
 function kindProblems(kind: unknown, field: string): readonly Problem[] {
   if (kind === undefined) return [required(field)]

@@ -1,6 +1,6 @@
 /**
- * How large a number may be, and of what it must be a multiple. A limit is compared as a whole number where the format has it, and else as
- * any number, after a complaint about the limit itself.
+ * Validates minimum, maximum and multipleOf. A limit that does not fit the integer format is reported and then compared
+ * as a float.
  *
  * Upstream: k8s.io/kube-openapi/pkg/validation/validate/{validator,values}.go
  */
@@ -11,13 +11,12 @@ import type { Schema } from './inside.ts'
 
 const MOST: Readonly<Record<string, number>> = { int32: 2 ** 31, int64: 2 ** 63 }
 
-/** Whether a number is one of the schema's format. */
 function isOfFormat(value: number, { type, format = '' }: Schema): boolean {
   const most = type === 'integer' ? MOST[format] : undefined
   return most === undefined || (Number.isInteger(value) && value >= -most && value < most)
 }
 
-/** From here on Go writes a float with an exponent. */
+/** The exponent from which Go prints floats in scientific notation. */
 const EXPONENT = 6
 
 const textOf = (limit: number, value: number, schema: Schema): string =>

@@ -1,8 +1,9 @@
 /**
- * Whether a value is what its schema says, in the words of upstream's OpenAPI validator. In an update, what did not change is no reason to
- * refuse: a schema may have become stricter since.
+ * OpenAPI schema validation for custom resources, with upstream's messages. Validation ratcheting accepts invalid
+ * values that an update leaves unchanged.
  *
- * Upstream: k8s.io/kube-openapi/pkg/validation/validate, apiextensions-apiserver/pkg/apiserver/validation/{validation,ratcheting}.go
+ * Upstream: k8s.io/kube-openapi/pkg/validation/validate,
+ * apiextensions-apiserver/pkg/apiserver/validation/{validation,ratcheting}.go
  */
 
 import { compileRe2 } from '../../lang/regexp/re2.ts'
@@ -15,7 +16,7 @@ import { hasFormat, isKnownFormat } from './formats.ts'
 import { fieldSchema, isJsonMap, itemSchema, type JsonMap, othersSchema, type Schema } from './inside.ts'
 import { limitProblems } from './limits.ts'
 
-/** What was found; of several schemas that all do not fit, the one that fits best is told about. */
+/** `fits` counts passed checks. It selects the alternative to report when none is valid. */
 interface Found {
   readonly problems: readonly Problem[]
   readonly fits: number
@@ -26,7 +27,7 @@ const FITS: Found = { problems: [], fits: 1 }
 const isTold = (told: readonly Problem[], { field, message }: Problem): boolean =>
   told.some((one) => one.field === field && one.message === message)
 
-/** The same is said once. */
+/** Merges results and removes duplicate errors. */
 function together(all: readonly Found[]): Found {
   const problems: Problem[] = []
   for (const found of all) for (const problem of found.problems) if (!isTold(problems, problem)) problems.push(problem)
@@ -35,16 +36,14 @@ function together(all: readonly Found[]): Found {
 
 const told = (...problems: readonly Problem[]): Found => ({ problems, fits: 0 })
 
-/** What is wrong with the whole is told without a place. */
+/** The field path of errors that have none. */
 const NOWHERE = '<nil>'
 
-/** `.spec` and `spec` are the same field; words keep the dot. */
+/** The field path drops a leading dot, but the message keeps it. */
 export const fieldOf = (place: string): string => place.replace(/^\./, '') || NOWHERE
 
 const inBody = (place: string, value: unknown, words: string): Problem =>
   invalid(fieldOf(place), value, `${place} in body ${words}`)
-
-// ---- types ----
 
 function typeOf(value: unknown): string {
   if (Array.isArray(value)) return 'array'
@@ -69,7 +68,7 @@ export function wrongType(place: string, wanted: string, found: string): Problem
 
 const FORMAT_OF_NUMBERS: Readonly<Record<string, string>> = { integer: 'int64', number: 'float64' }
 
-/** Where a value of some form is expected, others are told about the form, and lists pass for texts. */
+/** With a known format, the error names the format, and an array passes as a string, as upstream. */
 function typeMismatch(found: string, schema: Schema, place: string): Problem | undefined {
   const { format, type } = schema
   const types = typesIn(schema).join()
@@ -90,8 +89,6 @@ function typeMatch(value: unknown, schema: Schema, place: string): Found {
   const problem = isFine ? undefined : typeMismatch(found, schema, place)
   return problem ? told(problem) : FITS
 }
-
-// ---- texts ----
 
 /** Invalid patterns are rejected when the CustomResourceDefinition is created. */
 function matchesPattern(source: string, text: string): boolean {
@@ -114,11 +111,9 @@ function textMatch(text: string, schema: Schema, place: string): Found {
   return told(...(problem ? [problem] : []), ...(isOther ? [wrongType(place, format, text)] : []))
 }
 
-// ---- alternatives ----
-
 const whole = (words: string): Problem => invalid(NOWHERE, '', words)
 
-/** The first of those that fit best. */
+/** Ties go to the first result. */
 const best = (all: readonly Found[]): Found => all.reduce((one, other) => (other.fits > one.fits ? other : one))
 
 const isValid = ({ problems }: Found): boolean => problems.length === 0
@@ -156,8 +151,6 @@ function alternatives(value: unknown, schema: Schema, place: string, before: Bef
   ]
 }
 
-// ---- what is inside ----
-
 function listMatch(list: readonly unknown[], schema: Schema, place: string, before: Before): readonly Found[] {
   const items = itemSchema(schema)
   const { minItems, maxItems } = schema
@@ -173,7 +166,7 @@ function listMatch(list: readonly unknown[], schema: Schema, place: string, befo
   ]
 }
 
-/** Fields that the schema names are told of without a dot before the first. */
+/** Declared top-level properties have no leading dot. */
 const placeOf = (place: string, name: string, schema: Schema): string =>
   place === '' && schema.properties && Object.hasOwn(schema.properties, name) ? name : `${place}.${name}`
 
@@ -228,6 +221,5 @@ function match(value: unknown, schema: Schema, place: string, before: Before): F
     : found
 }
 
-/** All that is wrong with a value. */
 export const schemaProblems = (value: unknown, schema: Schema, before?: Before): readonly Problem[] =>
   match(value, schema, '', before).problems

@@ -1,6 +1,6 @@
 /**
- * Custom resources hold only what their schema names: all else is dropped, unless the schema says that it is kept. Nulls that mean
- * nothing go too.
+ * Prunes unknown fields from custom resources, except under x-kubernetes-preserve-unknown-fields, and drops
+ * non-nullable nulls.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting/prunenulls.go}
  */
@@ -18,7 +18,7 @@ import {
   withItems,
 } from './inside.ts'
 
-/** Is told of everything that goes. */
+/** Called with the path of each pruned field. */
 type Tell = (place: string) => void
 
 const placeOf = (place: string, name: string): string => (place ? `${place}.${name}` : name)
@@ -26,7 +26,7 @@ const placeOf = (place: string, name: string): string => (place ? `${place}.${na
 interface Here {
   readonly place: string
   readonly tell: Tell
-  /** Items of lists keep what the list keeps. */
+  /** List items inherit preserve-unknown-fields. */
   readonly keeps?: boolean
 }
 
@@ -54,7 +54,7 @@ function prunedValue(value: unknown, schema: Schema, here: Here): unknown {
   )
 }
 
-/** Neither allowed nor filled in later. */
+/** A null that is not nullable and has no default. */
 const meansNothing = (value: unknown, schema: Schema | undefined): boolean =>
   value === null && schema !== undefined && !schema.nullable && schema.default === undefined
 
@@ -67,7 +67,6 @@ function withoutNulls(value: unknown, schema: Schema): unknown {
   })
 }
 
-/** A whole object as far as its schema knows it. */
 export function pruned(object: JsonMap, schema: Schema, tell: Tell = () => {}): JsonMap {
   const known = prunedMap(object, schema, { place: '', tell, keeps: keepsUnknown(schema) }, true)
   return withoutNulls(known, schema) as JsonMap

@@ -1,8 +1,9 @@
 /**
- * Reads an object of a custom resource: metadata as strictly as that of any object, the rest as far as its schema knows it, with what was
- * left out filled in. Whether the values are of the right type is seen later.
+ * Decodes a custom resource: metadata strictly, and the rest by pruning and defaulting. Value types are validated
+ * later.
  *
- * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go (unstructuredSchemaCoercer)
+ * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go
+ * (unstructuredSchemaCoercer)
  */
 import { type Duplicates, withPlainNumbers } from '../../std/json.ts'
 import { type Decoded, decode, type FieldValidation } from '../decode.ts'
@@ -27,7 +28,7 @@ const METADATA = 'meta.v1.ObjectMeta'
 
 const unknownField = (place: string): string => `unknown field ${JSON.stringify(place)}`
 
-/** Names that come twice, in the order in which they stand. */
+/** Duplicate field errors in source order. */
 function duplicatesIn(value: unknown, duplicates: Duplicates, place: string): readonly string[] {
   if (typeof value !== 'object' || value === null) return []
   const at = (name: string) => (Array.isArray(value) ? `${place}[${name}]` : place ? `${place}.${name}` : name)
@@ -49,12 +50,12 @@ function readMetadata({ metadata }: Draft, place: string): ReadMetadata {
 }
 
 interface Here {
-  /** With a dot behind it. */
+  /** A path prefix, including its trailing dot. */
   readonly place: string
   readonly tell: (text: string) => void
 }
 
-/** Metadata of objects inside is read like that of the object itself. */
+/** Decodes the metadata of embedded resources. */
 function withInnerMetadata(value: unknown, schema: Schema, { place, tell }: Here): unknown {
   const inner = (part: unknown, of: Schema | undefined, name: string) =>
     withInnerMetadata(part, of ?? {}, { place: `${name}.`, tell })
@@ -67,7 +68,7 @@ function withInnerMetadata(value: unknown, schema: Schema, { place, tell }: Here
   return metadata === undefined ? inside : { ...inside, metadata }
 }
 
-/** The object as its schema knows it; of all that goes one is told. */
+/** Prunes and defaults an object, and reports each pruned field. */
 export function known(object: JsonMap, schema: Schema, tell: (text: string) => void = () => {}): JsonMap {
   const kept = pruned(object, schema, (place) => tell(unknownField(place)))
   return filled(withInnerMetadata(kept, schema, { place: '', tell }), schema) as JsonMap

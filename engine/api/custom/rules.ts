@@ -1,9 +1,9 @@
 /**
- * Rules that a schema cannot say in other words: each is asked about the value beside which it stands, in CEL. A rule may look at the value as
- * it was, and is then asked only when there was one.
+ * Compiles and evaluates x-kubernetes-validations CEL rules. Transition rules, which use oldSelf, run only if there is
+ * an old value or optionalOldSelf is set.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel
- * Left out: how much they cost when they are asked, of which a server has enough after a second.
+ * Left out: the runtime cost budget.
  */
 import { isUnreadable, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, optionalOf, STRING, type Type, typeText } from '../../lang/cel/types.ts'
@@ -19,9 +19,7 @@ import { type Before, fieldBefore, itemBefore } from './before.ts'
 import { eachInside, type Schema } from './inside.ts'
 import { longestOf } from './sizes.ts'
 
-// ---- reading ----
-
-/** Expressions beside a schema are read once. */
+/** Compiled expressions, cached per schema. */
 const readBeside = remembered((_schema: Schema) => new Map<string, Compiled>())
 
 function programOf(schema: Schema, { optionalOldSelf }: ValidationRule, text: string): Compiled {
@@ -35,7 +33,7 @@ function programOf(schema: Schema, { optionalOldSelf }: ValidationRule, text: st
   return compiled
 }
 
-/** As upstream calls the whole rule. */
+/** The rule as upstream prints it in errors. */
 const shownRule = (rule: ValidationRule) => ({
   Rule: rule.rule,
   Message: rule.message ?? '',
@@ -50,21 +48,20 @@ function objection(compiled: Compiled, wanted: Type, words: string): string | un
   return typeText(compiled.type) === typeText(wanted) ? undefined : words
 }
 
-/** One expression of a rule, once it is read. */
 export interface ReadExpression {
   readonly at: string
   readonly is: 'rule' | 'messageExpression'
-  /** At worst, each time that it is asked. */
+  /** The worst-case cost of one evaluation. */
   readonly cost: number
   readonly problems: readonly Problem[]
 }
 
-/** Where rules stand. */
+/** The schema node that rules are attached to. */
 export interface Beside {
   readonly schema: Schema
   readonly path: string
   readonly isWhole?: boolean
-  /** The list whose items before and after nobody can tell apart. */
+  /** The path of the enclosing uncorrelatable list, if any. */
   readonly lost?: string | undefined
 }
 
@@ -82,7 +79,7 @@ function readExpression(rule: ValidationRule, is: ReadExpression['is'], about: S
   return { at, is, cost: 0, problems: [invalid(at, shownRule(rule), said)] }
 }
 
-/** Whether a rule may speak of the value as it was, and does if it says so. */
+/** Validates the use of oldSelf and optionalOldSelf. */
 function pastProblems(rule: ValidationRule, path: string, { lost }: Beside): readonly Problem[] {
   const { optionalOldSelf } = rule
   const words = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${lost}`
@@ -91,7 +88,7 @@ function pastProblems(rule: ValidationRule, path: string, { lost }: Beside): rea
   return [invalid(`${path}.optionalOldSelf`, optionalOldSelf, 'may not be set if oldSelf is not used in rule')]
 }
 
-/** The rules of one schema, and what is wrong with them as such. */
+/** Compiles the rules of one schema node. */
 export function readRules(beside: Beside): readonly ReadExpression[] {
   const { schema, path, isWhole } = beside
   const about = isWhole ? wholeSchema(schema) : schema
@@ -106,8 +103,6 @@ export function readRules(beside: Beside): readonly ReadExpression[] {
     return [read, { ...said, problems: [...said.problems, ...past] }]
   })
 }
-
-// ---- one rule ----
 
 interface Asked {
   readonly value: unknown
@@ -163,7 +158,7 @@ function problemOf(rule: ValidationRule, asked: Asked): Problem | undefined {
   return { type: reason as ProblemType, field, message }
 }
 
-/** What was as wrong before may stay so. */
+/** Ratcheting: a non-transition rule is skipped if the value is unchanged. */
 const isAsked = (rule: ValidationRule, { value, before }: Asked): boolean =>
   seesBefore(rule) ? before !== undefined || rule.optionalOldSelf === true : !before || !equalJson(before.value, value)
 
@@ -183,7 +178,7 @@ function ask(asked: Asked, problems: Problem[]): void {
 const insideBefore = (before: Before, schema: Schema, inner: unknown, name: string | number): Before =>
   typeof name === 'number' ? itemBefore(before, inner, schema) : fieldBefore(before, name, schema)
 
-/** What the rules of a schema, and of all that is in it, have against a value. */
+/** Evaluates all rules in a schema against a value. */
 export function ruleProblems(value: unknown, schema: Schema, before: Before): readonly Problem[] {
   const problems: Problem[] = []
   ask({ value, schema, place: '', before }, problems)

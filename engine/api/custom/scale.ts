@@ -1,5 +1,5 @@
 /**
- * Where a custom resource keeps its replicas, as its definition says, so that autoscalers and `kubectl scale` find them.
+ * Reads, writes and validates the replica paths of a custom resource's scale subresource.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go
  */

@@ -1,5 +1,5 @@
 /**
- * Fields that selectors may name: each is one plain value that the schema knows.
+ * Validates a CRD's selectableFields, which must point to string, boolean or integer fields of the schema.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  */
@@ -22,7 +22,7 @@ function within({ properties, additionalProperties }: JSONSchemaProps, name: str
   return typeof additionalProperties === 'object' ? (additionalProperties as JSONSchemaProps) : undefined
 }
 
-/** What the schema says of the field at the end of the path, or why there is none. */
+/** The schema at a JSON path, or an error message. */
 export function fieldAt(root: JSONSchemaProps, jsonPath: string): JSONSchemaProps | string {
   let schema = root
   for (let rest = jsonPath; rest !== ''; ) {

@@ -1,6 +1,5 @@
 /**
- * How server-side apply and the books of owners see a custom resource: as its schema says, and where that says nothing, as maps of single
- * values.
+ * Derives the merge schema for server-side apply and managedFields from a CRD's OpenAPI schema.
  *
  * Upstream: k8s.io/kube-openapi/pkg/schemaconv
  */
@@ -8,7 +7,7 @@ import { type KeyedShape, type MapShape, type Shape, type StructShape, structSha
 import type { Scalar } from '../schema.ts'
 import { fieldSchema, isJsonMap, itemSchema, keepsUnknown, type Schema } from './inside.ts'
 
-/** Texts, numbers and lists in it are single values, and maps are like itself. */
+/** The deduced shape for untyped values: maps are granular, and everything else is atomic. */
 const FREE: MapShape = {
   is: 'map',
   isFree: true,
@@ -44,7 +43,7 @@ function listShape(schema: Schema, keeps: boolean): Shape {
   }
 }
 
-/** What fields are that the schema does not name. */
+/** The shape of additional properties. */
 function othersShape({ additionalProperties: others, properties }: Schema, keeps: boolean): Shape | undefined {
   if (isJsonMap(others)) return shapeOf(others, keeps)
   if (others === undefined) return keeps || !properties || Object.keys(properties).length === 0 ? FREE : undefined
@@ -59,7 +58,7 @@ function mapShape(schema: Schema, keeps: boolean): Shape {
   return { is: 'struct', fields: new Map(fields), ...(others && { others }) }
 }
 
-/** Whoever keeps unknown fields keeps them in all that is inside. */
+/** preserve-unknown-fields is inherited by all descendants. */
 function shapeOf(schema: Schema, above: boolean): Shape {
   const keeps = above || keepsUnknown(schema)
   if (schema.type === 'array') return listShape(schema, keeps)
@@ -70,7 +69,7 @@ function shapeOf(schema: Schema, above: boolean): Shape {
 
 const ofEveryObject = (): StructShape => structShape('meta.v1.PartialObjectMetadata') as StructShape
 
-/** What the schema says of an object, beside what all objects have. */
+/** Combines the schema with apiVersion, kind and metadata. */
 export function customShape(schema: Schema): Shape {
   const own = shapeOf({ type: 'object', ...schema }, false)
   const { fields, others } = own.is === 'struct' ? own : { fields: [], others: FREE }

@@ -1,5 +1,5 @@
 /**
- * How long values can be at most, as their schema says: where it sets no limit, as much as fits into one request.
+ * Maximum value sizes for CEL cost estimation. Without a schema limit, the bound is the request size limit.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,types,limits}.go
  */
@@ -13,14 +13,14 @@ const REQUEST_BYTES = 3 * 1024 * 1024
 /** Without the quotes or brackets around it. */
 const WHOLE_REQUEST = REQUEST_BYTES - 2
 
-/** How many bytes the shortest value of a type takes in JSON. */
+/** The minimum serialised size of each type, in bytes. */
 const LEAST: Readonly<Record<string, number>> = { string: 2, boolean: 4, integer: 1, number: 1, array: 2, object: 2 }
 
 const LEAST_OF_FORMATS: Readonly<Record<string, number>> = { duration: 3, date: 12, 'date-time': 21 }
 
 const MOST_OF_FORMATS: Readonly<Record<string, number>> = { duration: 32, date: 12, 'date-time': 32 }
 
-/** What must be there and is not filled in by the server. */
+/** Counts required fields that have no default. */
 const leastOfFields = ({ properties = {}, required = [] }: Schema): number =>
   Object.entries(properties)
     .filter(([name, { default: filled }]) => required.includes(name) && filled === undefined)
@@ -33,12 +33,12 @@ const leastBytes = remembered((schema: Schema): number => {
   return type === 'object' && !othersSchema(schema) ? least + leastOfFields(schema) : least
 })
 
-/** How often a value can be there at most in a request that has nothing else. */
+/** How many copies of a value fit in one request. */
 export const mostTimes = (schema: Schema): number => Math.floor(REQUEST_BYTES / (leastBytes(schema) + 1))
 
 const limit = (most: number): number => Math.max(most, 0)
 
-/** A letter takes four bytes at most. */
+/** A character takes at most four bytes. */
 function mostLetters({ format = '', maxLength, enum: words }: Schema): number {
   if (MOST_OF_FORMATS[format]) return MOST_OF_FORMATS[format]
   if (maxLength !== undefined) return limit(maxLength) * (format === 'byte' ? 1 : 4)
@@ -55,7 +55,7 @@ function mostInside(schema: Schema): number {
   return 0
 }
 
-/** A value under a schema, as long as it can be. */
+/** The size estimates of a value and its children. */
 export const longestOf = remembered((schema: Schema): Place => {
   const fields = fieldsIn(schema)
   const inner = itemSchema(schema) ?? othersSchema(schema)

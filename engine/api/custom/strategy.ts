@@ -1,8 +1,8 @@
 /**
- * What the server does with the objects of a custom resource, in one of its versions: the same questions as for kinds that are built in,
- * answered by the definition.
+ * The REST strategy for one version of a custom resource, derived from its CRD.
  *
- * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go
+ * Upstream:
+ * staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go
  */
 
 import { equalJson } from '../equal.ts'
@@ -32,9 +32,7 @@ const withStatus = (object: Custom, status: unknown): Custom => {
   return status === undefined ? rest : { ...rest, status }
 }
 
-// ---- versions ----
-
-/** As it is stored, and in any version: what a version does not know is lost in it. */
+/** Conversion prunes fields that the target version does not declare. */
 function versions(
   { spec }: CustomResourceDefinition,
   served: ServedKind,
@@ -53,8 +51,6 @@ function versions(
   }
 }
 
-// ---- what a door may change ----
-
 const ENDING = 'create not allowed while custom resource definition is terminating'
 
 const isEnding = (definition: CustomResourceDefinition): boolean =>
@@ -65,7 +61,7 @@ function ending({ plural, group }: ServedKind, { metadata: { name } }: KubeObjec
   return failure(403, 'Forbidden', message, { ...(name && { name }), group, kind: plural })
 }
 
-/** Through `status` nothing else is written, not even labels. */
+/** A status update changes nothing else, not even labels. */
 const onlyStatus = (object: Custom, old: Custom): Custom => {
   const { managedFields, resourceVersion } = object.metadata
   const { managedFields: _, ...metadata } = old.metadata
@@ -88,8 +84,6 @@ function doors(definition: CustomResourceDefinition, served: ServedKind): Partia
   }
 }
 
-// ---- what may be said ----
-
 const hasRules = (schema: unknown): boolean =>
   Array.isArray(schema)
     ? schema.some(hasRules)
@@ -98,7 +92,7 @@ const hasRules = (schema: unknown): boolean =>
 const NOT_CHECKED =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
-/** Rules are not asked about values that are not even of the right form. */
+/** Errors of these types prevent CEL rules from running. */
 const BLOCKING: readonly Problem['type'][] = [
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -113,7 +107,7 @@ function withRules(problems: readonly Problem[], schema: Schema, object: Custom,
   return [...problems, ...(isBlocked ? [invalid('<nil>', null, NOT_CHECKED)] : ruleProblems(object, schema, before))]
 }
 
-/** Problems of the status alone, told from the object. */
+/** Prefixes an error's path with `status`. */
 const inStatus = (problem: Problem): Problem => ({
   ...problem,
   field: problem.field === '<nil>' ? 'status' : `status.${problem.field}`,

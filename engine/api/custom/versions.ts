@@ -1,5 +1,5 @@
 /**
- * Which version of an API is the better one, by its name: `v2`, `v1`, `v1beta2`, `v1alpha1`, and names of another form after all of them.
+ * Kubernetes version priority: `v2`, `v1`, `v1beta2`, `v1alpha1`, then other names alphabetically.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/version/helpers.go
  */
@@ -7,13 +7,13 @@ const VERSION = /^v([1-9]\d*)(?:(alpha|beta)([1-9]\d*))?$/
 
 const STAGES: readonly (string | undefined)[] = ['alpha', 'beta', undefined]
 
-/** How good it is, number by number; undefined when the name says nothing. */
+/** Undefined if the name is not a Kubernetes-style version. */
 function rankOf(name: string): readonly number[] | undefined {
   const [, major, stage, minor] = VERSION.exec(name) ?? []
   return major === undefined ? undefined : [STAGES.indexOf(stage), Number(major), Number(minor ?? 0)]
 }
 
-/** Sorts the better one first. */
+/** Sorts the highest priority first. */
 export function byPreference(a: string, b: string): number {
   const [left, right] = [rankOf(a), rankOf(b)]
   if (!left || !right) return left ? -1 : right ? 1 : a < b ? -1 : a > b ? 1 : 0

@@ -1,12 +1,12 @@
 /**
- * What policies and conditions of admission may speak of: the object as it was and is to be, who asks for what, the namespace, parameters, and what the policy
- * itself gave a name.
+ * The CEL variable types for admission policies and match conditions: object, oldObject, request, namespaceObject and
+ * authorizer.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/cel/compile.go
  */
 import { DYN, listOf, mapOf, objectType, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
 
-/** Fields by their types: `map(string, string)`. */
+/** Builds an object type. Field types may be given as text, such as `map(string, string)`. */
 const fields = (name: string, texts: Readonly<Record<string, string | Type>>): Type =>
   objectType(
     `kubernetes.${name}`,
@@ -65,7 +65,7 @@ const NAMESPACE = fields('Namespace', {
   status: fields('NamespaceStatus', { conditions: listOf(CONDITION), phase: 'string' }),
 })
 
-/** Without parameters, which only some policies have. */
+/** Excludes `params`, which only some policies have. */
 export const ADMISSION: Readonly<Record<string, Type>> = {
   object: DYN,
   oldObject: DYN,

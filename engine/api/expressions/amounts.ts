@@ -1,5 +1,5 @@
 /**
- * Quantities and versions in expressions. Both are kept in a form in which those that are alike are the same.
+ * The CEL quantity and semver libraries. Values are stored in a canonical form, so that equality works.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{quantity,semverlib}.go
  */
@@ -7,11 +7,9 @@ import type { Table } from '../../lang/cel/functions.ts'
 import { failed, type Special, type Value } from '../../lang/cel/values.ts'
 import { type Quantity, readQuantity } from '../../std/quantity.ts'
 
-// ---- quantities ----
-
 const NANO = 9
 
-/** In thousand-millionths, finer than which nothing is. */
+/** Nano-units are the finest precision of a quantity. */
 const nanosOf = ({ amount, exponent }: Quantity): bigint => BigInt(amount) * 10n ** BigInt(exponent + NANO)
 
 const quantityValue = (nanos: bigint): Special => ({ type: 'kubernetes.Quantity', is: nanos })
@@ -55,12 +53,10 @@ const QUANTITIES: Table = {
   ),
 }
 
-// ---- versions ----
-
 const SEMVER =
   /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(?:-((?:0|[1-9]\d*|\d*[a-zA-Z-][\da-zA-Z-]*)(?:\.(?:0|[1-9]\d*|\d*[a-zA-Z-][\da-zA-Z-]*))*))?(?:\+([\da-zA-Z.-]+))?$/
 
-/** `v1.02` as `1.2.0`. */
+/** Normalises `v1.02` to `1.2.0`. */
 function normal(text: string): string {
   const [, numbers = '', rest = ''] = /^v?([\d.]*)(.*)$/.exec(text) ?? []
   const parts = numbers.split('.').map((part) => part.replace(/^0+(?=\d)/, ''))
@@ -80,14 +76,14 @@ const versionParts = ({ is }: Special): readonly string[] => SEMVER.exec(is as s
 
 const numberAt = (index: number) => (version: Special) => BigInt(versionParts(version)[index]!)
 
-/** Numbers come before words. */
+/** Numeric identifiers sort before alphanumeric ones. */
 function compareWords(one: string, other: string): number {
   const [left, right] = [/^\d+$/.test(one), /^\d+$/.test(other)]
   if (left && right) return Number(one) - Number(other)
   return left === right ? (one < other ? -1 : one > other ? 1 : 0) : left ? -1 : 1
 }
 
-/** What comes before a release is older than it. */
+/** A pre-release sorts before its release. */
 function compareBefore(one = '', other = ''): number {
   if (one === '' || other === '') return one === other ? 0 : one === '' ? 1 : -1
   const [left, right] = [one.split('.'), other.split('.')]

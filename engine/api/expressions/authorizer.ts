@@ -1,13 +1,13 @@
 /**
- * Expressions may ask whether somebody may do something: `authorizer.group('apps').resource('deployments').check('create').allowed()`. The question
- * is put together step by step; who answers it is brought by the server.
+ * The CEL authorizer library: `authorizer.group('apps').resource('deployments').check('create').allowed()`. The API
+ * server supplies the decision function.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/authz.go
  */
 import type { Table } from '../../lang/cel/functions.ts'
 import type { Special, Value } from '../../lang/cel/values.ts'
 
-/** What is asked so far. */
+/** The attributes collected so far. */
 export interface Asked {
   readonly path?: string
   readonly group?: string
@@ -43,7 +43,7 @@ export const authorizerOf = (decide: Decide): Special => ({ type: AUTHORIZER, is
 
 export const resourceCheckOf = (decide: Decide, asked: Asked): Special => ({ type: RESOURCE, is: { asked, decide } })
 
-/** The question with one more word in it. */
+/** A builder method that sets one attribute. */
 const adding =
   (type: string, name: keyof Asked) =>
   ({ is }: Special, value: Value): Special => {

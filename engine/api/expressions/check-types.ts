@@ -1,5 +1,6 @@
 /**
- * Whether the validations of a policy fit the kinds that it looks at. The policy works all the same: its author is only told.
+ * Type-checks a ValidatingAdmissionPolicy's expressions against the kinds it matches. The results are only warnings in
+ * its status.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go
  */
@@ -17,7 +18,7 @@ import { type Expression, type PolicySpec, readPolicy } from './policy.ts'
 
 const MOST_KINDS = 10
 
-/** Who names all of something names nothing that could be looked up. */
+/** Rules with wildcards are not type-checked. */
 const isNamed = ({ apiGroups = [], apiVersions = [], resources = [] }: NamedRuleWithOperations): boolean =>
   ![...apiGroups, ...apiVersions, ...resources].some((name) => name.includes('*'))
 
@@ -43,7 +44,7 @@ const paramType = (kind: ParamKind | undefined, served: readonly ServedKind[]) =
   return found && { params: kindType(found) }
 }
 
-/** What is wrong with each expression, kind by kind. */
+/** The warnings for each expression, by kind. */
 export function typeWarnings(
   spec: ValidatingAdmissionPolicySpec,
   served: readonly ServedKind[],

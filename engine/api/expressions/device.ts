@@ -1,5 +1,5 @@
 /**
- * Selectors of devices: what is asked about each device before it is given to a claim.
+ * CEL device selectors for Dynamic Resource Allocation (DRA).
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel/compile.go
  */
@@ -18,7 +18,7 @@ const DEVICE: Type = objectType('kubernetes.DRADevice', {
 
 const read: (text: string) => Compiled = rememberedByText((text) => compile(text, { variables: { device: DEVICE } }))
 
-/** Why a selector cannot be used; undefined when it can. */
+/** The compile or type error of a selector, if any. */
 export function selectorMistake(text: string): string | undefined {
   const compiled = read(text)
   if (isUnreadable(compiled)) return `compilation failed: ${compiled.problem}`
@@ -26,7 +26,6 @@ export function selectorMistake(text: string): string | undefined {
   return type === 'bool' || type === 'dyn' ? undefined : `must evaluate to bool or the unknown type, not ${type}`
 }
 
-/** What a selector says of a device. */
 export function selects(text: string, device: Value): Value {
   const compiled = read(text)
   return isUnreadable(compiled) ? failed(compiled.problem) : (compiled as Program).ask({ device })

@@ -1,4 +1,6 @@
-/** All that is written in the language of rules: rules of custom resources, selectors of devices, policies and conditions of admission. */
+/**
+ * The entry point for all uses of CEL: CRD validation rules, device selectors, admission policies and match conditions.
+ */
 
 export { isFailed, valueOfJson } from '../../lang/cel/values.ts'
 export { unfitRules } from '../custom/budget.ts'

@@ -1,5 +1,5 @@
 /**
- * The language of rules and policies with all that Kubernetes adds to it.
+ * The CEL environment: the standard functions plus the Kubernetes libraries.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/environment/base.go
  */
@@ -10,7 +10,6 @@ import { AUTHORIZER_TABLE } from './authorizer.ts'
 import { MORE_LISTS } from './more-lists.ts'
 import { PLACES } from './places.ts'
 
-/** All that expressions can do in Kubernetes. */
 export const FUNCTIONS = functionsOf(...LANGUAGE, ...AMOUNTS, ...PLACES, ...MORE_LISTS, AUTHORIZER_TABLE)
 
 export type Compiled = Program | Unreadable

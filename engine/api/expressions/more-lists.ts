@@ -1,5 +1,5 @@
 /**
- * What Kubernetes adds to lists and texts in expressions: sums, orders, all that matches a pattern, and the forms that names must have.
+ * The Kubernetes CEL libraries for lists, regular expressions and named formats.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{lists,regex,format}.go
  */
@@ -9,8 +9,6 @@ import { failed, optionalValue, type Special, same, type Value } from '../../lan
 import { hasFormat } from '../custom/formats.ts'
 import type { Format } from '../validate/check.ts'
 import { asPrefix, dns1035Label, dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../validate/formats.ts'
-
-// ---- lists ----
 
 type List = readonly Value[]
 
@@ -27,7 +25,7 @@ const extreme =
     return list.reduce((best, value) => (isBetter(inner(value), inner(best)) ? value : best))
   }
 
-/** Nothing at all is no fraction. */
+/** The sum of an empty list is the integer 0. */
 function total(list: List): Value {
   const [first = 0n] = list
   if (typeof first === 'number') return (list as readonly number[]).reduce((sum, value) => sum + value, 0)
@@ -59,8 +57,6 @@ const LISTS: Table = {
   'list(A).lastIndexOf(A): int': (list: List, value: Value) => place(list.findLastIndex((item) => same(item, value))),
 }
 
-// ---- patterns ----
-
 const findAll = (text: string, source: string, limit = -1n): Value =>
   withPattern(source, (pattern) => {
     const found = pattern.findAll(text)
@@ -74,8 +70,6 @@ const PATTERNS: Table = {
   'string.findAll(string): list(string)': findAll,
   'string.findAll(string, int): list(string)': findAll,
 }
-
-// ---- forms of names ----
 
 const known =
   (format: string, message: string): Format =>

@@ -1,6 +1,6 @@
 /**
- * How expressions see an object of a kind whose type is known: as the documents of the API describe it, in which quantities have no type that
- * expressions could read, so that fields with them are not there.
+ * CEL types for built-in kinds, as derived from OpenAPI. Quantities have no CEL type there, so those fields are
+ * omitted.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/openapi
  */
@@ -26,7 +26,7 @@ const SCALARS: Scalars = {
   time: typeOf('timestamp'),
 }
 
-/** As objects are in JSON. */
+/** Scalar types of the raw JSON form. */
 const SCALARS_OF_JSON: Scalars = { ...SCALARS, bytes: STRING, microTime: STRING, quantity: STRING, time: STRING }
 
 function fieldType(is: FieldType, name: string, scalars: Scalars): Type | undefined {
@@ -52,9 +52,9 @@ function objectType({ kind, type }: ServedKind, scalars: Scalars): Type {
   return { name: kind, field: (name) => (OF_OBJECTS.includes(name) ? STRING : own.field!(name)) }
 }
 
-/** Of a whole object, which also says what it is. */
+/** The type of a whole object, including apiVersion and kind. */
 export const kindType = (served: ServedKind): Type =>
   served.custom ? schemaType(wholeSchema(schemaOf(served.custom)), served.kind) : objectType(served, SCALARS)
 
-/** Of an object of a built-in kind that is taken as it is in JSON: its times and quantities are texts. */
+/** The type of a built-in object as raw JSON, where times and quantities are strings. */
 export const jsonType = (served: ServedKind): Type => objectType(served, SCALARS_OF_JSON)

@@ -1,5 +1,5 @@
 /**
- * Addresses, ranges of addresses and URLs in expressions.
+ * The Kubernetes CEL libraries for IP addresses, CIDRs and URLs.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{ip,cidr,urls}.go
  */
@@ -8,8 +8,6 @@ import type { Table } from '../../lang/cel/functions.ts'
 import { failed, type Special, type Value } from '../../lang/cel/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { familyOf, hasLeadingZeros, isMapped } from '../validate/families.ts'
-
-// ---- addresses ----
 
 type Address = ipaddr.IPv4 | ipaddr.IPv6
 
@@ -22,7 +20,6 @@ function whyNone(text: string): string {
   return /^\d+(?:\.\d+){0,2}$/.test(text) ? 'IPv4 address too short' : 'unable to parse IP'
 }
 
-/** Why a text is no address that expressions take. */
 function mistakeIn(text: string): string | undefined {
   if (text.includes('%')) return `IP address ${goQuote(text)} with zone value is not allowed`
   if (!familyOf(text) || hasLeadingZeros(text))
@@ -42,7 +39,7 @@ const isIn =
   (value: Special): boolean =>
     ranges.includes(addressOf(value).range())
 
-/** Multicast that does not leave the link: 224.0.0.x and ff02::x. */
+/** Link-local multicast: 224.0.0.x and ff02::x. */
 const isOnLink = (value: Special): boolean => /^(?:224\.0\.0\.|ff.2:)/.test(textOf(value))
 
 const isEverywhere = (value: Special): boolean =>
@@ -64,8 +61,6 @@ const ADDRESSES: Table = {
   'net.IP.isGlobalUnicast(): bool': isEverywhere,
 }
 
-// ---- ranges ----
-
 function readRange(text: string): Value {
   const [address = '', bits = ''] = text.split('/')
   const isFine = mistakeIn(address) === undefined && ipaddr.isValidCIDR(text) && !/^0\d/.test(bits)
@@ -79,7 +74,7 @@ const rangeOf = (value: Special): readonly [Address, number] => ipaddr.parseCIDR
 const matches = (address: Address, [base, bits]: readonly [Address, number]): boolean =>
   address.kind() === base.kind() && address.match(base as ipaddr.IPv4, bits)
 
-/** What is said as a text is read first. */
+/** The string overload, which parses its argument first. */
 const reading =
   (read: (text: string) => Value, holds: (range: Special, other: Special) => boolean) =>
   (range: Special, text: string): Value => {
@@ -114,8 +109,6 @@ const RANGES: Table = {
   'net.CIDR.masked(): net.CIDR': masked,
   'net.CIDR.prefixLength(): int': (value: Special) => BigInt(rangeOf(value)[1]),
 }
-
-// ---- URLs ----
 
 const URL_PARTS =
   /^(?:([a-zA-Z][a-zA-Z\d+.-]*):)?(?:\/\/(?:[^/?#@]*@)?(\[[^\]]*\]|[^/?#:]*)(?::(\d*))?)?([^?#]*)(?:\?([^#]*))?(?:#.*)?$/

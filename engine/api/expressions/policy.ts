@@ -1,6 +1,6 @@
 /**
- * The expressions of a policy of admission, read once. Each may speak of what its policy gives it: parameters where the policy has some, and the
- * variables before it. What is wrong with them is told when the policy is written, and what holds is asked when something else is.
+ * Compiles the CEL expressions of an admission policy. Validation reports the compile errors, and admission runs the
+ * programs.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/{cel,policy}, pkg/apis/admissionregistration/validation
  */
@@ -23,12 +23,12 @@ type Names = Readonly<Record<string, Type>>
 
 const STRING = typeOf('string')
 
-/** As refusals call types. */
+/** A type's name in error messages. */
 const calledType = (type: Type): string => ({ null: 'null_type' })[type.name] ?? typeText(type)
 
 const isOf = (type: Type, wanted: readonly Type[]): boolean => wanted.some((one) => typeText(one) === typeText(type))
 
-/** Why an expression cannot stand there: it cannot be read, or is of the wrong type. */
+/** The compile error or result type error, if any. */
 function objection(compiled: Compiled, wanted: readonly Type[]): string | undefined {
   if (isUnreadable(compiled)) return `compilation failed: ${compiled.problem}`
   if (isOf(compiled.type, wanted) || wanted.length === 0) return undefined
@@ -37,13 +37,13 @@ function objection(compiled: Compiled, wanted: readonly Type[]): string | undefi
   return `must evaluate to ${which} but got ${calledType(compiled.type)}`
 }
 
-/** One expression with its place in the policy. */
+/** A compiled expression and its field path in the policy. */
 export interface Expression {
   readonly path: string
   readonly text: string
   readonly program: Program | undefined
   readonly problem: Problem | undefined
-  /** Why it cannot be read at all. */
+  /** The compile error, if any. */
   readonly unreadable?: string
 }
 
@@ -64,16 +64,12 @@ function read({ path, text = '', types, names, objects }: Wanted): Expression {
   return { path, text, program: undefined, problem: invalid(path, text, why), ...unreadable }
 }
 
-// ---- objects that mutations make, and nothing else may name ----
-
 const ANY_FIELDS = (name: string): Type => ({ name, field: () => DYN })
 
 const PATCH = objectType('JSONPatch', { op: STRING, path: STRING, from: STRING, value: DYN })
 
 const madeObjects = (name: string): Type | undefined =>
   name === 'JSONPatch' ? PATCH : /^Object(?:\.|$)/.test(name) ? ANY_FIELDS(name) : undefined
-
-// ---- the whole ----
 
 export const conditionsOf = (
   conditions: readonly MatchCondition[] | undefined,
@@ -96,7 +92,7 @@ export interface ReadPolicy {
   readonly mutations: readonly Expression[]
 }
 
-/** Each variable may speak of those before it. One that cannot be read may be anything. */
+/** Each variable can use earlier ones. One that fails to compile has type dyn. */
 function variablesOf(variables: readonly Variable[], names: Names): readonly [readonly NamedExpression[], Names] {
   const known: Record<string, Type> = {}
   const all = variables.map(({ name, expression }, index) => {

@@ -1,6 +1,5 @@
 /**
- * How expressions see an object that a schema describes: fields have the types that the schema says, and names that the language could not read are
- * written in another way.
+ * CEL types and values for objects described by a structural schema, including the escaping of field names.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,common/values,escaping}.go
  */
@@ -25,8 +24,6 @@ const ESCAPES: readonly (readonly [string, string])[] = [
 const written = (name: string): string =>
   RESERVED.test(name) ? `__${name}__` : ESCAPES.reduce((text, [mark, word]) => text.replaceAll(mark, word), name)
 
-// ---- types ----
-
 const SCALARS: Readonly<Record<string, Type>> = {
   boolean: typeOf('bool'),
   integer: typeOf('int'),
@@ -40,7 +37,7 @@ const FORMATS: Readonly<Record<string, Type>> = {
   duration: typeOf('duration'),
 }
 
-/** What rules may ask of every object's metadata. */
+/** The only metadata fields that rules can access. */
 const METADATA: Schema = { type: 'object', properties: { name: { type: 'string' }, generateName: { type: 'string' } } }
 
 const OF_OBJECTS: NonNullable<Schema['properties']> = {
@@ -49,7 +46,7 @@ const OF_OBJECTS: NonNullable<Schema['properties']> = {
   metadata: METADATA,
 }
 
-/** The fields that expressions may name, each by the name that they give it, with its own. */
+/** Accessible fields by escaped name, with their schema and original name. */
 export const fieldsIn = (schema: Schema): ReadonlyMap<string, readonly [Schema, string]> =>
   new Map(
     Object.entries({ ...schema.properties, ...(isResource(schema) && OF_OBJECTS) }).map(
@@ -68,7 +65,7 @@ function structType(schema: Schema, name: string): Type {
   }
 }
 
-/** Of each schema the type, under the name by which refusals call it. */
+/** `name` is the type's name in error messages. */
 export function schemaType(schema: Schema, name: string): Type {
   if (schema['x-kubernetes-int-or-string']) return DYN
   if (schema.type === 'array') return listOf(schemaType(itemSchema(schema) ?? {}, `${name}.@idx`))
@@ -83,12 +80,10 @@ export function schemaType(schema: Schema, name: string): Type {
       : structType(schema, name)
 }
 
-/** The schema of a whole object, which has what all objects have. */
+/** A root schema, which also exposes apiVersion, kind and metadata. */
 export const wholeSchema = remembered(
   (schema: Schema): Schema => ({ ...schema, 'x-kubernetes-embedded-resource': true }),
 )
-
-// ---- values ----
 
 const READ: Readonly<Record<string, (text: string) => Value>> = {
   byte: (text) => bytesOf(utf8Bytes(text)),
@@ -113,7 +108,7 @@ function mapValue(map: object, schema: Schema): Value {
   )
 }
 
-/** A number that may have a fraction has the type of those, whatever it is. */
+/** A value of schema type `number` is always a double, even if it is integral. */
 export function schemaValue(json: unknown, schema: Schema): Value {
   if (typeof json === 'number' && schema.type === 'number') return json
   if (typeof json === 'string') return textValue(json, schema)

@@ -1,5 +1,5 @@
 /**
- * Addresses and ranges of addresses, as fields spell them.
+ * Validation of IP addresses and CIDRs.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation/ip.go, k8s.io/utils/net
  */
@@ -9,7 +9,7 @@ import { type Check, FINE, type Format, like } from './check.ts'
 import { familyOf, familyOfRange, hasLeadingZeros, ip, ipText, isMapped } from './families.ts'
 import { invalid } from './problems.ts'
 
-/** The range as its first address has it, with nothing behind the prefix. */
+/** The CIDR with its host bits cleared. */
 const rangeStart = (text: string): string => {
   const [address, bits] = ipaddr.parseCIDR(text)
   const family = address.kind() === 'ipv4' ? ipaddr.IPv4 : ipaddr.IPv6
@@ -35,7 +35,7 @@ const canonical =
     return [`must be in canonical form (${goQuote(written(text))})`]
   }
 
-/** Newer fields take an address in one spelling only. */
+/** Newer fields require the canonical form. */
 export const canonicalIPText: Format = canonical(ipText, (text) => ipaddr.parse(text).toString())
 export const canonicalIP: Check<string> = like(canonicalIPText)
 export const canonicalRange: Check<string> = like(canonical(rangeText, rangeStart))
@@ -45,7 +45,7 @@ export const addressRange: Check<string> = like(rangeText)
 const inNetwork: Format = (text) =>
   familyOfRange(text) ? [] : ['must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)']
 
-/** An address together with the length of its network. */
+/** An address with a prefix length, whose host bits may be set. */
 export const interfaceAddress: Check<string> = like(
   canonical(inNetwork, (text) => {
     const [address, bits] = ipaddr.parseCIDR(text)
@@ -53,7 +53,7 @@ export const interfaceAddress: Check<string> = like(
   }),
 )
 
-/** Ranges from which no endpoint and no external address may come. */
+/** Ranges that endpoint and external addresses must not use. */
 const SPECIAL: readonly (readonly [names: readonly string[], detail: string])[] = [
   [['unspecified'], 'may not be unspecified (0.0.0.0 or ::)'],
   [['loopback'], 'may not be in the loopback range (127.0.0.0/8, ::1/128)'],
@@ -62,7 +62,7 @@ const SPECIAL: readonly (readonly [names: readonly string[], detail: string])[] 
 
 const isLinkLocalMulticast = (text: string): boolean => /^(224\.0\.0\.|ff.2:)/i.test(text)
 
-/** An address that some machine in particular has. */
+/** An IP that is not unspecified, loopback or link-local. */
 export const ordinaryIP: Check<string> = (text, path) => {
   if (!familyOf(text)) return ip(text, path)
   const address = ipaddr.process(text.replace(/\b0+(?=\d+\.|\d+$)/g, ''))

@@ -1,25 +1,23 @@
 /**
- * A small vocabulary for saying what a type may hold. A check looks at one value and says what is wrong with it;
- * checks of a type's fields are put one under the other, in the order in which upstream reports them, and read
- * like the type's own documentation. Kinds are checked by tables of these words.
+ * Validation combinators. A check returns the field errors of one value. A kind's checks are listed in the order in
+ * which upstream reports errors.
  */
 import { byteLength } from '../../std/byte-length.ts'
 import { forgetful } from '../../std/remembered.ts'
 import type { Problem } from '../problem.ts'
 import { invalid, notSupported, required, tooLong, tooMany } from './problems.ts'
 
-/** What is wrong with `value`, which stands at `path`. */
 export type Check<T> = (value: T, path: string) => readonly Problem[]
 
 export const FINE: readonly Problem[] = []
 
-/** The path of a field; the object itself has the empty path. */
+/** The root object has the empty path. */
 export const child = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`)
 
 export const join = (some: readonly Problem[], more: readonly Problem[]): readonly Problem[] =>
   more.length === 0 ? some : some.length === 0 ? more : [...some, ...more]
 
-/** One check after another, all of them. */
+/** Runs all checks. */
 export const all =
   <T>(...checks: readonly Check<T>[]): Check<T> =>
   (value, path) => {
@@ -28,7 +26,7 @@ export const all =
     return problems
   }
 
-/** The first check that finds something has the last word. */
+/** Stops at the first check that reports errors. */
 export const first =
   <T>(...checks: readonly Check<T>[]): Check<T> =>
   (value, path) => {
@@ -44,14 +42,14 @@ export const when =
   (value, path) =>
     holds(value) ? check(value, path) : FINE
 
-/** A list that nobody set may be absent or, where it is always written, null. */
+/** An unset list is undefined, or null if it is always serialised. */
 export const itemsOf = <T>(list: readonly T[] | null | undefined): readonly T[] => list ?? []
 
-/** Upstream's zero value: absent, "", 0, an empty list or map. */
+/** Absent, null, "", 0 or an empty list. */
 export const isEmpty = (value: unknown): boolean =>
   value === undefined || value === null || value === '' || value === 0 || (Array.isArray(value) && value.length === 0)
 
-/** A field that is there. `shown`: what the path calls it, where upstream's differs from the field's name. */
+/** Checks a field if it is set. `shown` overrides its name in the path, where upstream's differs. */
 export const at =
   <T, K extends keyof T & string>(name: K, check: Check<NonNullable<T[K]>>, shown: string = name): Check<T> =>
   (value, path) => {
@@ -59,13 +57,13 @@ export const at =
     return inner === undefined || inner === null ? FINE : check(inner, child(path, shown))
   }
 
-/** A field that is there and not empty. */
+/** Checks a field if it is not empty. */
 export const filled =
   <T, K extends keyof T & string>(name: K, check: Check<NonNullable<T[K]>>): Check<T> =>
   (value, path) =>
     isEmpty(value[name]) ? FINE : check(value[name]!, child(path, name))
 
-/** A field that must not be empty; when it is not, `check` goes on. */
+/** Requires a non-empty field, then checks it. */
 export const need =
   <T, K extends keyof T & string>(name: K, check: Check<NonNullable<T[K]>> = () => FINE, detail = ''): Check<T> =>
   (value, path) => {
@@ -91,7 +89,6 @@ export const eachEntry =
     return problems
   }
 
-/** Refuses a value for which `holds` does not hold. */
 export const must =
   <T>(holds: (value: T) => boolean, detail: string | ((value: T) => string)): Check<T> =>
   (value, path) =>
@@ -117,7 +114,7 @@ export const fewBytes =
   (text, path) =>
     byteLength(text) > most ? [tooLong(path, most)] : FINE
 
-/** A format speaks of text alone; lifted, it becomes a check. */
+/** A string validator that returns error details. `like` turns it into a check. */
 export type Format = (text: string) => readonly string[]
 
 export const like =
@@ -127,7 +124,7 @@ export const like =
     return details.length === 0 ? FINE : details.map((detail) => invalid(path, text, detail))
   }
 
-/** Remembers what was found in a value that is used again and again: the spec of a template, a selector, an affinity. */
+/** Memoizes a check for shared values, such as a template's spec or a selector. */
 export function remembered<T extends object>(
   check: (value: T) => readonly Problem[],
 ): (value: T) => readonly Problem[] {

@@ -1,5 +1,5 @@
 /**
- * Conditions as newer kinds report them: each of a type once, with a reason for programs.
+ * Validation of metav1.Condition lists.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go (ValidateConditions)
  */

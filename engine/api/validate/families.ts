@@ -19,11 +19,11 @@ export const isIPv4 = (text: string): boolean =>
 export const isIPv6 = (text: string): boolean =>
   text.includes(':') && !text.includes('%') && !text.includes('/') && ipaddr.IPv6.isValid(text)
 
-/** The family of an address; undefined when the text is none. */
+/** Undefined for an invalid address. */
 export const familyOf = (text: string): Family | undefined =>
   isIPv4(text) ? 'IPv4' : isIPv6(text) ? 'IPv6' : undefined
 
-/** The family of a range such as `10.9.8.0/24`; undefined when the text is none. */
+/** Undefined for an invalid CIDR. */
 export function familyOfRange(text: string): Family | undefined {
   const [address, bits, ...more] = text.split('/')
   const family = familyOf(address ?? '')
@@ -34,7 +34,7 @@ export function familyOfRange(text: string): Family | undefined {
 export const hasLeadingZeros = (text: string): boolean => isIPv4(text) && /(^|\.)0\d/.test(text)
 export const isMapped = (text: string): boolean => isIPv6(text) && ipaddr.IPv6.parse(text).isIPv4MappedAddress()
 
-/** Some programs read a leading zero as octal, and IPv4 inside IPv6 as either: what is read in two ways is refused. */
+/** Rejects ambiguous forms: leading zeros, which some programs read as octal, and IPv4-mapped IPv6 addresses. */
 export const ipText: Format = (text) => {
   if (!familyOf(text)) return ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)']
   if (hasLeadingZeros(text)) return ['must not have leading 0s']

@@ -1,6 +1,6 @@
 /**
- * What names, labels, ports and keys may look like, and the words with which the API explains it. A format returns
- * all that is wrong with a text; nothing means that it is fine.
+ * String formats for names, labels, ports and keys, with upstream's messages. A format returns all errors, so an empty
+ * list means valid.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/{util/validation,api/validate/content}
  */
@@ -55,10 +55,9 @@ const DNS_SUBDOMAIN: Pattern = {
 
 export const dnsSubdomain = shaped(DNS_SUBDOMAIN, 253)
 
-/** The same, where the type's own marks say what a name looks like. */
+/** The declarative validation variant (k8s-long-name), whose message counts bytes. */
 export const longName = shaped(DNS_SUBDOMAIN, 253, 'bytes')
 
-/** Hosts of which the first part may be anything. */
 export const wildcardSubdomain = shaped(
   {
     source: `\\*\\.${DNS_SUBDOMAIN.source}`,
@@ -72,7 +71,7 @@ export const wildcardSubdomain = shaped(
 const plainLabel = shaped(DNS_LABEL, 63)
 const dotted = compiled(DNS_SUBDOMAIN.source)
 
-/** A name that would be fine but for its dots is told just that. */
+/** A name that is invalid only because of dots gets a specific message. */
 export const dnsLabel: Format = (text) =>
   plainLabel(text).map((detail) => (detail.startsWith('a ') && dotted.test(text) ? 'must not contain dots' : detail))
 
@@ -86,7 +85,7 @@ export const dnsSubdomainWithUnderscore = shaped(
   253,
 )
 
-/** Names of Services: they become host names, and host names once had to begin with a letter. */
+/** An RFC 1035 label, which must start with a letter. */
 export const dns1035Label = shaped(
   {
     source: '[a-z]([-a-z0-9]*[a-z0-9])?',
@@ -169,7 +168,7 @@ const configKey = shaped(
 /** Keys of ConfigMaps and Secrets, which become names of files. */
 export const configMapKey: Format = (text) => [...configKey(text), ...dotProblem(text)]
 
-/** Since 1.34 a variable's name may hold any printable ASCII letter but `=`. */
+/** Since 1.34, a variable name may contain any printable ASCII character except `=`. */
 export const envVarName: Format = (text) =>
   /^[ -<>-~]+$/.test(text)
     ? NONE
@@ -187,6 +186,6 @@ export const percent = shaped({
   examples: ['1%', '93%'],
 })
 
-/** Names that end in a generated suffix may themselves end in a hyphen. */
+/** A generateName prefix may end in a hyphen. */
 export const asPrefix = (name: string): string =>
   name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name

@@ -1,5 +1,5 @@
 /**
- * What may not change once it is there.
+ * Validation of immutable fields.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go (ValidateImmutableField)
  */
@@ -10,7 +10,7 @@ import { FINE } from './check.ts'
 import { asWritten } from './internal-form.ts'
 import { forbidden, invalid } from './problems.ts'
 
-/** A selector as Go writes it: labels in order and before expressions, whoever sent them in which. */
+/** Prints a selector in Go's field order. */
 const inOrder = (value: unknown): unknown =>
   isMap(value) && ('matchLabels' in value || 'matchExpressions' in value)
     ? asWritten('meta.v1.LabelSelector', value)

@@ -1,6 +1,5 @@
 /**
- * Values as the server holds them inside. When a refusal quotes a whole struct, upstream prints its internal type, with Go's names and
- * with everything that nobody set; so these texts are part of what users see.
+ * Formats values as upstream's internal types. Errors that quote a whole struct show Go field names and unset fields.
  *
  * Upstream: pkg/apis/core/types.go, printed by encoding/json
  */
@@ -62,7 +61,7 @@ const GO_NAMES: Readonly<Record<string, string>> = {
 
 const RBD = { monitors: 'CephMonitors', image: 'RBDImage', pool: 'RBDPool', user: 'RadosUser' }
 
-/** Names that one type has for itself. */
+/** Per-type name overrides. */
 const OWN_NAMES: Readonly<Record<TypeName, Readonly<Record<string, string>>>> = {
   'core.v1.CephFSVolumeSource': { monitors: 'Monitors' },
   'core.v1.CephFSPersistentVolumeSource': { monitors: 'Monitors' },
@@ -72,7 +71,7 @@ const OWN_NAMES: Readonly<Record<TypeName, Readonly<Record<string, string>>>> = 
 
 const words = (...lines: readonly string[]): readonly string[] => lines.join(' ').split(' ')
 
-/** Fields that stand elsewhere inside than in v1: all of the type's, in the internal order. */
+/** The internal field order of types where it differs from v1. */
 const ORDER: Readonly<Record<TypeName, readonly string[]>> = {
   'core.v1.PodSpec': words(
     'volumes initContainers containers ephemeralContainers restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds',
@@ -101,7 +100,7 @@ const ORDER: Readonly<Record<TypeName, readonly string[]>> = {
 const goName = (type: TypeName, name: string): string =>
   OWN_NAMES[type]?.[name] ?? GO_NAMES[name] ?? name.charAt(0).toUpperCase() + name.slice(1)
 
-/** Types of `meta/v1` have no internal twin: they print as they are written. */
+/** meta/v1 types have no internal version and print with their JSON tags. */
 const isShared = (type: TypeName): boolean => type.startsWith('meta.v1.')
 
 const ZEROS: Readonly<Record<string, unknown>> = {
@@ -116,10 +115,9 @@ const ZEROS: Readonly<Record<string, unknown>> = {
   intOrString: 0,
 }
 
-/** Types whose optional fields are plain values inside. */
+/** Types whose optional fields are not pointers internally. */
 const PLAIN: ReadonlySet<TypeName> = new Set(['apps.v1.RollingUpdateDeployment', 'apps.v1.RollingUpdateDaemonSet'])
 
-/** What a field that nobody set looks like. */
 function zeroOf({ is, presence }: Field, plain = false): unknown {
   const isPointer = presence === 'pointer' || ('scalar' in is && is.scalar === 'intOrString' && !presence)
   if ('scalar' in is) return isPointer && !plain ? null : (ZEROS[is.scalar] ?? null)
@@ -137,7 +135,7 @@ function inside(is: FieldType, value: unknown): unknown {
   return 'map' in is ? sortedFields(value as Readonly<Record<string, unknown>>) : value
 }
 
-/** Amounts that may be absent; the others are zero when nobody said any. */
+/** Quantity fields that are pointers. Other unset quantities print as zero. */
 const POINTERS: ReadonlySet<string> = new Set([
   'autoscaling.v2.HPAScalingRules.tolerance',
   'core.v1.EmptyDirVolumeSource.sizeLimit',
@@ -149,7 +147,7 @@ function printedField(type: TypeName, name: string, field: Field, value: unknown
   return { [goName(type, name)]: POINTERS.has(`${type}.${name}`) ? null : zeroOf(field, PLAIN.has(type)) }
 }
 
-/** Metadata is embedded: its fields stand beside the others. */
+/** ObjectMeta is embedded, so its fields are inlined. */
 function printedAs(type: TypeName, value: object): object {
   if (isShared(type)) return asWritten(type, value)
   const { fields } = typeOf(type)
@@ -158,11 +156,11 @@ function printedAs(type: TypeName, value: object): object {
   return Object.assign({}, ...names.map((name) => printedField(type, name, fields[name]!, given[name])))
 }
 
-/** An empty list says as little as none. */
+/** Empty lists and maps are omitted. */
 const isSaid = ({ is }: Field, value: unknown): boolean =>
   value !== undefined && (!('list' in is || 'map' in is) || isNotEmpty(value))
 
-/** A value of a type with JSON tags: only what is set, and what is always there, in the struct's order. */
+/** Formats a type with JSON tags: set and required fields, in struct order. */
 export function asWritten(type: TypeName, value: object): object {
   const { fields } = typeOf(type)
   const given = value as Readonly<Record<string, unknown>>

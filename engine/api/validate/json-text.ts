@@ -1,7 +1,4 @@
-/**
- * What Go's encoding/json says about a text that is not a JSON object, for the few places where a string must hold
- * one (the registry credentials in a Secret).
- */
+/** Go's encoding/json errors for strings that must contain a JSON object, such as registry credentials in a Secret. */
 import { isExactNumber } from '../../std/exact-number.ts'
 import { parseJson } from '../../std/json.ts'
 

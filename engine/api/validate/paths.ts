@@ -1,4 +1,4 @@
-/** Paths inside a volume: they must not lead out of it. */
+/** Validation of paths inside a volume, which must not escape it. */
 import { all, type Check, FINE, must } from './check.ts'
 import { invalid } from './problems.ts'
 
@@ -6,10 +6,9 @@ export const noBacksteps: Check<string> = must((path) => !path.split('/').includ
 
 const relative: Check<string> = must((path) => !path.startsWith('/'), 'must be a relative path')
 
-/** A path below the place where it begins. */
 export const localPath: Check<string> = all(relative, noBacksteps)
 
-/** Names that begin with two dots are the kubelet's own. */
+/** Names that begin with two dots are reserved for the kubelet. */
 export const localUnreservedPath: Check<string> = all(localPath, (path, field) =>
   path.startsWith('..') && !path.startsWith('../') ? [invalid(field, path, "must not start with '..'")] : FINE,
 )

@@ -1,4 +1,8 @@
-/** Numbers and names of ports. Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation (IsValidPortNum) */
+/**
+ * Validation of port numbers and names.
+ *
+ * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation (IsValidPortNum)
+ */
 import { between, type Check, like } from './check.ts'
 import { portName } from './formats.ts'
 

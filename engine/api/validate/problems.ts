@@ -1,6 +1,5 @@
 /**
- * The ten ways in which the API says that a field is wrong, worded as upstream words them. Checks build their findings
- * with these and nothing else, so that every refusal reads the same.
+ * Constructors for field errors (Required, Invalid, Forbidden and others), with upstream's messages.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
  */
@@ -31,7 +30,7 @@ export const invalid = (field: string, value: unknown, detail: string): Problem 
   message: after(`Invalid value: ${printed(value)}`, detail),
 })
 
-/** Invalid as a whole: nothing is quoted. */
+/** An Invalid error that omits the value. */
 export const refused = (field: string, detail: string): Problem => ({
   type: 'FieldValueInvalid',
   field,
@@ -71,7 +70,7 @@ export const tooLong = (field: string, most: number): Problem => ({
   message: `Too long: may not be more than ${most} bytes`,
 })
 
-/** A list that is called too long. */
+/** The TooLong error for a list. */
 export const tooLongList = (field: string, most: number): Problem => ({
   type: 'FieldValueTooLong',
   field,

@@ -1,5 +1,5 @@
 /**
- * Names of what can be asked for: cpu, memory and the like, and what vendors bring under names of their own.
+ * Validation of resource names and quantities: standard, hugepages and extended resources.
  *
  * Upstream: pkg/apis/core/helper/helpers.go
  */
@@ -35,7 +35,7 @@ const STANDARD: ReadonlySet<string> = new Set([
   'services.loadbalancers',
 ])
 
-/** Resources of which only whole ones can be had, and counts of objects. */
+/** Resources whose quantities must be integers. */
 const WHOLE: ReadonlySet<string> = new Set([
   'pods',
   'resourcequotas',
@@ -53,13 +53,13 @@ export const isHugePages = (name: string): boolean => name.startsWith(HUGE_PAGES
 const isStandard = (name: string): boolean =>
   STANDARD.has(name) || isHugePages(name) || name.startsWith(`requests.${HUGE_PAGES}`)
 
-/** Without a domain, or in Kubernetes' own. */
+/** Unqualified, or in the kubernetes.io domain. */
 export const isNative = (name: string): boolean => !name.includes('/') || /(^|\.)kubernetes\.io\//.test(name)
 
 export const isExtended = (name: string): boolean =>
   !isNative(name) && !name.startsWith('requests.') && qualifiedName(`requests.${name}`).length === 0
 
-/** More may be promised than there is, of what can be shared or taken back. */
+/** Whether the request may be lower than the limit. */
 export const mayOvercommit = (name: string): boolean => isNative(name) && !isHugePages(name)
 
 const known: Check<string> = must(
@@ -67,7 +67,6 @@ const known: Check<string> = must(
   'must be a standard resource type or fully qualified',
 )
 
-/** A resource of any kind. */
 export const resourceName: Check<string> = first(like(qualifiedName), known)
 
 const ofContainers: Check<string> = (name, path) => {
@@ -81,10 +80,9 @@ const ofContainers: Check<string> = (name, path) => {
     : [invalid(path, name, "doesn't follow extended resource name standard")]
 }
 
-/** A resource that a container may ask for. */
 export const containerResourceName: Check<string> = all(resourceName, ofContainers)
 
-/** Whatever is counted, less than nothing of it there is not. */
+/** A quantity must not be negative. */
 export const basicAmount: Check<string> = (quantity, path) => {
   const whole = Math.ceil(valueOfQuantity(quantityOf(quantity)))
   return whole < 0 ? [invalid(path, whole, 'must be a valid resource quantity')] : FINE
@@ -102,5 +100,4 @@ const quantityNotNegative: Check<string> = must(
   'must be greater than or equal to 0',
 )
 
-/** How much of a resource there may be. */
 export const resourceQuantity = (name: string): Check<string> => all(quantityNotNegative, wholeUnits(name))

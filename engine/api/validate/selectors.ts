@@ -1,5 +1,5 @@
 /**
- * Labels and selectors wherever they stand in a spec.
+ * Validation of labels and label selectors in specs.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go
  */
@@ -29,13 +29,13 @@ const valuesFitOperator: Check<LabelSelectorRequirement> = ({ operator, values =
   return [invalid(`${path}.operator`, operator ?? '', 'not a valid selector operator')]
 }
 
-/** Keys may be missing from what was written: they are checked all the same. */
+/** A missing key is validated as the empty string. */
 const keyed: Check<{ readonly key?: string }> = ({ key = '' }, path) => labelKey(key, `${path}.key`)
 
 const requirement = all<LabelSelectorRequirement>(valuesFitOperator, keyed, at('values', each(labelText)))
 
 export const labelSelector = all<LabelSelector>(at('matchLabels', labels), at('matchExpressions', each(requirement)))
 
-/** Who makes Pods of a template must find them again. */
+/** The error for a selector that does not match its Pod template. */
 export const unselected = (template: string, labels: Readonly<Record<string, string>> | undefined): Problem =>
   invalid(`${template}.metadata.labels`, sortedTree(labels ?? null), '`selector` does not match template `labels`')

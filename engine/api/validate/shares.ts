@@ -1,5 +1,5 @@
 /**
- * How many of a number: counted, or as a share in percent.
+ * Validation of values that are an integer or a percentage, such as maxSurge.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidatePositiveIntOrPercent, IsNotMoreThan100Percent)
  */
@@ -21,5 +21,5 @@ const NOT_MORE = must<Share>((share) => (percentOf(share) ?? 0) <= 100, 'must no
 export const upToHundredPercent: Check<Share> = (share, path) =>
   percentOf(share) === undefined ? FINE : NOT_MORE(share, path)
 
-/** A word that is no share counts as none. */
+/** An unparsable string counts as zero. */
 export const isZeroShare = (share: Share): boolean => (percentOf(share) ?? (Number(share) || 0)) === 0

@@ -1,5 +1,5 @@
 /**
- * IPv6 addresses have many spellings and one good one. Whoever uses another is told.
+ * Warnings for IPv6 addresses and CIDRs that are not in RFC 5952 canonical form.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation/ip.go (GetWarningsForIP, GetWarningsForCIDR)
  */

@@ -1,5 +1,5 @@
 /**
- * How another server is reached that has a say in the API: by address, or as a Service, and in which versions it is spoken to.
+ * Validation of a webhook's clientConfig (URL or Service) and review versions.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/util/webhook/validation.go
  */
@@ -14,7 +14,7 @@ const FORM = 'desired format: https://host[/path]'
 
 const URL_PARTS = /^(?:([A-Za-z][\w+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?/
 
-/** Why Go cannot read it as an address. */
+/** Go's url.Parse error, if any. */
 function urlMistake(url: string, host: string): string | undefined {
   const escape = /%(?![0-9a-f]{2}).{0,2}/i.exec(url)
   if (url.startsWith(':')) return 'missing protocol scheme'
@@ -56,7 +56,7 @@ type Service = NonNullable<WebhookClientConfig['service']>
 const PORT = 'port is not valid: must be between 1 and 65535, inclusive'
 
 const service: Check<Service> = ({ name, namespace, port = 443, path: way = '' }, path) => [
-  // Upstream takes each for the other.
+  // Upstream swaps these two field paths.
   ...(namespace ? FINE : [required(`${path}.name`)]),
   ...(name ? FINE : [required(`${path}.namespace`)]),
   ...(port >= 1 && port <= 65535 ? FINE : [invalid(`${path}.port`, port, PORT)]),

@@ -1,8 +1,8 @@
-/** The shape of an admission plugin: when it is asked, and what it does to the exchange or says against it. */
+/** The admission plugin interface: the requests a plugin handles, and its mutating and validating stages. */
 import type { ResourceName } from '../../api/object.ts'
 import type { Stage } from '../exchange.ts'
 
-/** What happens to the object, whatever the verb: a PUT or an apply may create. */
+/** The operation on the object, which may differ from the verb: a PUT or an apply can create. */
 export type AdmissionOperation = 'create' | 'update' | 'delete' | 'connect'
 
 export interface Admission {

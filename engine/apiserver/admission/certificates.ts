@@ -1,6 +1,6 @@
 /**
- * Whoever may write down that a certificate is approved, or the certificate itself, must also be trusted by its signer, or by all signers
- * of its domain. And nobody may ask for a certificate that would make them the master of all.
+ * Admission for CertificateSigningRequests. Approving or signing requires permission on the signer or its domain, and
+ * client certificates for system:masters are forbidden.
  *
  * Upstream: plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}
  */
@@ -37,7 +37,7 @@ export const checkApproval: Stage = requireTrust('approve')
 
 const checkSigner = requireTrust('sign')
 
-/** Only the certificate and what is said of it are a signer's business. */
+/** Only changes to the certificate or the conditions need the sign permission. */
 export const checkSigning: Stage = (exchange, server, at) => {
   const [now, before] = [exchange.object as CertificateSigningRequest, exchange.old as CertificateSigningRequest]
   const isSame = (field: 'certificate' | 'conditions') => equalJson(now.status?.[field], before.status?.[field])

@@ -1,5 +1,5 @@
 /**
- * A claim may grow where its class says so; then the driver makes the volume larger, which nobody does for a volume that was made by hand.
+ * The PersistentVolumeClaimResize plugin: a PVC can grow only if its StorageClass allows volume expansion.
  *
  * Upstream: plugin/pkg/admission/storage/persistentvolume/resize
  */

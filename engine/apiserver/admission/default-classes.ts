@@ -1,5 +1,5 @@
 /**
- * Who does not say of which class a claim or an Ingress is gets the default class of the cluster. Of several the youngest is taken.
+ * The DefaultStorageClass and DefaultIngressClass plugins. If several classes are marked as default, the newest wins.
  *
  * Upstream: plugin/pkg/admission/{storage/storageclass/setdefault,network/defaultingressclass}
  */
@@ -10,10 +10,10 @@ import { type Exchange, objectOf, type Stage } from '../exchange.ts'
 
 interface Classes {
   readonly classes: ResourceName
-  /** Which of them is the default. */
+  /** Annotations that mark a class as the default. */
   readonly marks: readonly string[]
   readonly field: string
-  /** Where objects said it before there was a field. */
+  /** The legacy annotation that preceded the field. */
   readonly formerly: string
 }
 

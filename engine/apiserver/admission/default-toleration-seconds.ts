@@ -1,5 +1,6 @@
 /**
- * A Pod stays five minutes on a node that is not ready or out of reach, unless it says how long itself.
+ * The DefaultTolerationSeconds plugin adds 300-second tolerations for the not-ready and unreachable taints, unless the
+ * Pod has its own.
  *
  * Upstream: plugin/pkg/admission/defaulttolerationseconds
  */
@@ -23,13 +24,12 @@ const DEFAULTS = [staying('node.kubernetes.io/not-ready'), staying('node.kuberne
 const speaksOf = ({ key, effect }: Toleration, taint: string): boolean =>
   (!key || key === taint) && (!effect || effect === 'NoExecute')
 
-/** The same list for the same list. */
 const completed = remembered((tolerations: readonly Toleration[]): readonly Toleration[] => {
   const missing = DEFAULTS.filter(({ key }) => !tolerations.some((toleration) => speaksOf(toleration, key!)))
   return missing.length > 0 ? [...tolerations, ...missing] : tolerations
 })
 
-/** Pods of a template share what it becomes. */
+/** Memoized, so that Pods from one template share the result. */
 const tolerating = remembered((spec: PodSpec): PodSpec => {
   const tolerations = spec.tolerations ? completed(spec.tolerations) : DEFAULTS
   return tolerations === spec.tolerations ? spec : { ...spec, tolerations }

@@ -1,5 +1,6 @@
 /**
- * A LimitRange says what containers of its namespace ask for when they say nothing, and how little and how much they may ask for.
+ * The LimitRanger plugin applies a LimitRange's default requests and limits and enforces its minimum, maximum and
+ * ratio.
  *
  * Upstream: plugin/pkg/admission/limitranger
  */
@@ -19,14 +20,12 @@ const rangesFor = ({ store, request }: Exchange): readonly LimitRange[] =>
 const itemsOf = ({ spec }: LimitRange, type: string): readonly LimitRangeItem[] =>
   (spec?.limits ?? []).filter((item) => item.type === type)
 
-// ---- what is left out ----
-
 interface Defaults {
   readonly requests: Amounts
   readonly limits: Amounts
 }
 
-/** Of several items the last one counts. */
+/** The last item wins. */
 const defaultsOf = (range: LimitRange): Defaults => ({
   requests: Object.assign({}, ...itemsOf(range, 'Container').map(({ defaultRequest }) => defaultRequest)),
   limits: Object.assign({}, ...itemsOf(range, 'Container').map((item) => item.default)),
@@ -85,8 +84,6 @@ export const fillInLimits: Stage = (exchange) => {
   return after === pod ? exchange : { ...exchange, object: after as KubeObject }
 }
 
-// ---- too little, too much ----
-
 interface Claim {
   readonly type: string
   readonly requests: Amounts
@@ -111,7 +108,7 @@ const tooMuch: Rule = (name, bound, { type, requests, limits }) => {
   return request !== undefined && compareAmounts(request, bound) > 0 ? `${says}, but request is ${request}` : undefined
 }
 
-/** A claim has no limit: what it asks for is what it gets. */
+/** A PVC has no limit, so the maximum applies to its request. */
 const claimTooMuch: Rule = (name, bound, { type, requests }) => {
   const request = requests[name]
   const says = `maximum ${name} usage per ${type} is ${bound}`
@@ -160,7 +157,7 @@ const claimProblems = (range: LimitRange, { spec }: PersistentVolumeClaim): read
     return [...broken(tooLittle, item.min, claim), ...broken(claimTooMuch, item.max, claim)]
   })
 
-/** The first LimitRange that is broken says all that it has against the object. */
+/** Reports all violations of the first LimitRange that is violated. */
 export const checkLimits: Stage = (exchange) => {
   if (exchange.old?.metadata.deletionTimestamp) return exchange
   const object = exchange.object!

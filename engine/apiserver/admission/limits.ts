@@ -1,3 +1,3 @@
-/** What namespaces with LimitRanges and ResourceQuotas ask of new objects. */
+/** Re-exports the LimitRanger and ResourceQuota admission stages. */
 export { checkLimits, fillInLimits } from './limit-ranger.ts'
 export { chargeQuotas } from './resource-quota.ts'

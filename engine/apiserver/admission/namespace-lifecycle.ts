@@ -1,6 +1,6 @@
 /**
- * Nothing new begins in a namespace that is not there or that is ending, and the namespaces on which everything stands cannot be
- * deleted.
+ * The NamespaceLifecycle plugin rejects new objects in missing or terminating namespaces and protects the system
+ * namespaces from deletion.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle
  */
@@ -17,7 +17,7 @@ const NAMESPACES = { group: '', plural: 'namespaces' }
 
 type Namespace = KubeObject & { readonly status?: { readonly phase?: string } }
 
-/** Reviews are questions, not objects: they may be asked anywhere. */
+/** Access reviews are not stored, so they are allowed in any namespace. */
 const QUESTIONS = ['localsubjectaccessreviews.authorization.k8s.io']
 
 function terminating({ resource, object, request }: Exchange, namespace: string): Status {
@@ -36,7 +36,7 @@ const guardDeletion = (exchange: Exchange): Exchange | Status =>
 
 const isEnding = (namespace: Namespace): boolean => namespace.status?.phase === 'Terminating'
 
-/** Whether something new may begin there. */
+/** Whether the namespace exists and is not terminating. */
 export function isOpen(store: Store, name: string): boolean {
   const namespace = getObject(store, 'namespaces', name)
   return namespace !== undefined && !isEnding(namespace)

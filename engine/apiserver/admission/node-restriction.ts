@@ -1,9 +1,9 @@
 /**
- * What a kubelet may write: its own Node, without giving itself labels and taints that would draw Pods to it, and the Pods that run on it.
- * Pods that it makes itself only mirror what it runs from files, and may use nothing of the API.
+ * The NodeRestriction plugin. A kubelet may modify only its own Node (except for restricted labels and taints) and its
+ * own Pods. It may create only mirror Pods that reference no API objects.
  *
  * Upstream: plugin/pkg/admission/noderestriction, plugin/pkg/admission/serviceaccount (for mirror Pods)
- * Left out: who may ask for which audience of a token; certificate requests; what of a claim's status it may write.
+ * Left out: restrictions on token audiences, certificate requests and PVC status.
  */
 import { equalJson } from '../../api/equal.ts'
 import type { KubeObject } from '../../api/object.ts'
@@ -16,7 +16,7 @@ import { forbidden, notFound } from '../refusals.ts'
 
 type Labels = Readonly<Record<string, string>>
 
-/** Why not; undefined when nothing speaks against it. */
+/** The reason for a denial, or undefined if the request is allowed. */
 type Objection = string | Status | undefined
 
 const KUBELET_LABELS: readonly string[] = [
@@ -119,7 +119,7 @@ const RULES: Readonly<Record<string, (node: string, exchange: Exchange) => Objec
   'csinodes.storage.k8s.io': namedLikeNode('CSINode'),
 }
 
-/** Of anybody's mirror Pods. */
+/** Applies to mirror Pods from any user. */
 function aboutMirror({ object, old, resource }: Exchange): Objection {
   const pod = object as (KubeObject & Partial<Pod>) | undefined
   if (resource.name !== 'pods' || old || !pod?.spec || !isMirror(pod)) return undefined

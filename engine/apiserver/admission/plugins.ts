@@ -1,8 +1,8 @@
 /**
- * The plugins that admit, in the order in which they are asked.
+ * The admission chain, in order.
  *
  * Upstream: pkg/kubeapiserver/options/plugins.go
- * Left out: what certificate requests may say of their subject, and those plugins that are off unless asked for.
+ * Left out: most plugins that are disabled by default.
  */
 
 import type { KubeObject, ResourceName } from '../../api/object.ts'
@@ -53,7 +53,7 @@ const claimLimitRanger: Admission = {
   validate: checkLimits,
 }
 
-/** Only people make claims larger. */
+/** Built-in controllers never resize PVCs. */
 const claimResize: Admission = {
   name: 'PersistentVolumeClaimResize',
   operations: ['update'],
@@ -79,7 +79,7 @@ const runtimeClass: Admission = {
   },
 }
 
-/** Most clusters have no class of Ingresses, and some none of storage. */
+/** Skipped when the cluster has no classes. */
 const defaultClass = (name: string, classes: ResourceName, resource: ResourceName): Admission => ({
   name,
   operations: ['create'],
@@ -108,7 +108,7 @@ const isSecured = ({ metadata }: KubeObject): boolean =>
 
 const someSecured = remembered(({ objects }: Collection): boolean => sortedValues(objects).some(isSecured))
 
-/** As long as no namespace says how secure its Pods must be, nobody looks. */
+/** Skipped while no namespace has a pod-security label. */
 const podSecurity: Admission = {
   name: 'PodSecurity',
   operations: ['create', 'update'],
@@ -122,7 +122,7 @@ const podSecurity: Admission = {
       : exchange,
 }
 
-/** The policies and webhooks of users that only look; those that change something are asked when all others have. See stages/admit.ts */
+/** Validating policies and webhooks. The mutating ones run after the built-in mutating plugins. */
 const usersPolicies: Admission = {
   name: 'ValidatingAdmissionPolicy',
   operations: ['create', 'update'],

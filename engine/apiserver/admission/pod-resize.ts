@@ -1,9 +1,9 @@
 /**
- * A running Pod cannot become larger than its node: such a wish is refused at once, for the kubelet could never grant it. Whether there is
- * room beside the other Pods is for the kubelet to say.
+ * The PodResizeValidator plugin rejects an in-place resize beyond the node's allocatable resources. The kubelet decides
+ * whether it fits alongside other Pods.
  *
  * Upstream: plugin/pkg/admission/podresize
- * Left out: nodes with other systems than Linux; resources of the Pod as a whole.
+ * Left out: non-Linux nodes, Pod-level resources.
  */
 import type { Container, Node, Pod, PodSpec } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
@@ -23,7 +23,7 @@ function amountOf(text: string | undefined, measure: Measure): number {
   return quantity ? measure(quantity) : 0
 }
 
-/** What runs together, or the largest of what runs before it. */
+/** The sum over app and sidecar containers, or the largest init container if that is greater. */
 function requested({ containers, initContainers = [] }: PodSpec, resource: string, measure: Measure): number {
   const wish = ({ resources }: Container) => amountOf(resources?.requests?.[resource], measure)
   const stays = ({ restartPolicy }: Container) => restartPolicy === 'Always'

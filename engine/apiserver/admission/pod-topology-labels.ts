@@ -1,5 +1,5 @@
 /**
- * A Pod bears the labels that say where its node stands, so that what runs in it can know its zone and region.
+ * The PodTopologyLabels plugin copies the node's zone and region labels to a Pod.
  *
  * Upstream: plugin/pkg/admission/podtopologylabels
  */
@@ -10,7 +10,7 @@ import { placesOf, REGION, ZONE } from '../../kinds/core/node/places.ts'
 import type { Stage } from '../exchange.ts'
 import type { Admission } from './admission.ts'
 
-/** A Pod's labels on a node; the very same where the node says nothing. */
+/** Returns the same reference if the node has no topology labels. */
 export function labelsOn(store: Store, node: string, labels: Labels | undefined): Labels | undefined {
   const { zone, region } = placesOf(collectionOf(store, 'nodes').objects).ofNodes.get(node) ?? {}
   const zoned = zone === undefined ? labels : { ...labels, [ZONE]: zone }

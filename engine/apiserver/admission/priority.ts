@@ -1,6 +1,6 @@
 /**
- * Names of priority classes become numbers, which is what the scheduler compares. At most one class is the default, and the two
- * of the system stay.
+ * The Priority plugin resolves a Pod's priorityClassName, allows only one global default, and protects the system
+ * PriorityClasses from deletion.
  *
  * Upstream: plugin/pkg/admission/priority, pkg/registry/scheduling/priorityclass
  */
@@ -42,7 +42,7 @@ const priorityOf = remembered(
 
 const NO_CLASS: Priority = { name: '', value: 0, policy: PREEMPTS }
 
-/** Among several defaults the least counts; there should be one. */
+/** If there are several defaults, the lowest value wins. */
 const byDefault = remembered(({ objects }: Collection): Priority => {
   const defaults = (sortedValues(objects) as readonly KubeObject[] as readonly PriorityClass[]).filter(
     ({ globalDefault }) => globalDefault,
@@ -60,7 +60,7 @@ function classOf(store: Store, name: string | undefined): Priority | undefined {
 const COMPUTED = 'priority admission controller computed'
 const FROM_NAME = 'from the given PriorityClass name'
 
-/** What the author may not say, because it follows from the class. */
+/** A Pod must not set a priority or preemptionPolicy that differs from its class. */
 function contradiction({ spec }: Pod, { value, policy }: Priority): string | undefined {
   if (spec?.priority !== undefined && spec.priority !== value)
     return `the integer value of priority (${spec.priority}) must not be provided in pod spec; ${COMPUTED} ${value} ${FROM_NAME}`
@@ -69,7 +69,7 @@ function contradiction({ spec }: Pod, { value, policy }: Priority): string | und
   return undefined
 }
 
-/** Pods of a template share what it becomes. */
+/** Memoized, so that Pods from one template share the result. */
 const prioritized = rememberedWhile(
   (spec: PodSpec, { name, value, policy }: Priority): PodSpec => ({
     ...spec,
@@ -89,7 +89,7 @@ const prioritize: Stage = (exchange) => {
   return wrong ? refuse(wrong) : withSpec(exchange, prioritized(pod.spec!, priority))
 }
 
-/** Unassigned Pods that are updated keep the number that they were given. */
+/** An update that omits these fields keeps the old values. */
 const keep: Stage = (exchange) => {
   const pod = exchange.object as Pod
   const before = (exchange.old as Pod).spec

@@ -1,9 +1,9 @@
 /**
- * Nobody may take more of a namespace than its quotas leave. What an object takes is charged at once, before it is written, so that two who
- * ask at the same time do not both get the last of it; what is given back is counted by the quota's controller.
+ * The ResourceQuota plugin. Usage is charged before the object is written, so concurrent requests cannot exceed the
+ * quota. The quota controller accounts for released usage.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota
- * Left out: resources that are limited by default.
+ * Left out: limitedResources.
  */
 import { addAmounts, compareAmounts, isPositiveAmount } from '../../api/amounts.ts'
 import { type KubeObject, keyOf } from '../../api/object.ts'
@@ -26,8 +26,6 @@ const written = (amounts: Amounts): string =>
 
 const only = (amounts: Amounts, names: readonly string[]): Amounts =>
   Object.fromEntries(names.flatMap((name) => (amounts[name] === undefined ? [] : [[name, amounts[name]]])))
-
-// ---- containers must say what a quota counts ----
 
 const MUST_BE_SAID = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory']
 
@@ -53,8 +51,6 @@ function unsaid({ spec }: Pod, names: readonly string[]): string | undefined {
     : undefined
 }
 
-// ---- what is asked for more than before ----
-
 function more(after: Amounts, before: Amounts): Amounts {
   const difference = Object.entries(after).map(([name, amount]) => {
     const old = before[name]
@@ -70,13 +66,13 @@ function wantedBy({ resource, object, old }: Exchange, quota: ResourceQuota, now
 
 interface Claim {
   readonly quota: ResourceQuota
-  /** What it counts of such objects. */
+  /** The quota's resource names that apply to this kind. */
   readonly names: readonly string[]
   readonly hard: Amounts
   readonly used: Amounts
 }
 
-/** What a quota has to say of the object, if anything; or why the object cannot even be counted. */
+/** Returns the match, undefined if the quota does not apply, or an error message. */
 function claimOf({ resource, object }: Exchange, quota: ResourceQuota): Claim | string | undefined {
   const { hard = {}, used = {} } = (quota.status ?? {}) as { readonly hard?: Amounts; readonly used?: Amounts }
   const names = Object.keys(hard).filter((name) => countedBy(name) === resource.name)
@@ -89,7 +85,7 @@ function claimOf({ resource, object }: Exchange, quota: ResourceQuota): Claim | 
     : { quota, names, hard, used }
 }
 
-/** The quota after it was charged; a refusal; or the same quota when nothing more is wanted. */
+/** Returns the charged quota, the same quota if usage does not grow, or an error message. */
 function charge(exchange: Exchange, { quota, names, hard, used }: Claim, now: Millis): ResourceQuota | string {
   const wanted = only(wantedBy(exchange, quota, now), names)
   const after = Object.fromEntries(Object.entries(wanted).map(([one, amount]) => [one, addAmounts(used[one]!, amount)]))
@@ -108,7 +104,7 @@ export const chargeQuotas: Stage = (exchange, _server, at) => {
   if (!exchange.resource.namespaced || namespace === undefined) return exchange
   let { store } = exchange
   const quotas = listObjects(store, 'resourcequotas', namespace)
-  // Whoever says too little is told so before anything is counted.
+  // Check the constraints of every quota before charging any.
   const claims: Claim[] = []
   for (const quota of quotas) {
     const claim = claimOf(exchange, quota)

@@ -1,5 +1,5 @@
 /**
- * A Pod that wants another runtime takes over what its class says: what the sandbox itself needs, and the nodes that have it.
+ * The RuntimeClass plugin copies the class's overhead, nodeSelector and tolerations to a Pod.
  *
  * Upstream: plugin/pkg/admission/runtimeclass
  */
@@ -12,7 +12,6 @@ import { calledBefore, forbidden } from '../refusals.ts'
 
 const CLASSES = 'runtimeclasses.node.k8s.io'
 
-/** Labels of nodes that the Pod and its class want to have different values. */
 function conflict({ nodeSelector = {} }: PodSpec, { scheduling }: RuntimeClass): string | undefined {
   const wanted = scheduling?.nodeSelector ?? {}
   const key = Object.keys(wanted).find((name) => name in nodeSelector && nodeSelector[name] !== wanted[name])

@@ -1,10 +1,8 @@
 /**
- * Every Pod acts as a service account. It is given the default one if it names none, must name one that exists, and gets the account's
- * token mounted where programs look for it.
+ * The ServiceAccount plugin defaults a Pod's ServiceAccount, requires it to exist, and mounts a projected token volume.
  *
  * Upstream: plugin/pkg/admission/serviceaccount
- * Left out: the rule that a Pod may only mount secrets its account lists (kubernetes.io/enforce-mountable-secrets) looks
- * at volumes only.
+ * Left out: kubernetes.io/enforce-mountable-secrets for references other than volumes.
  */
 import { pathSegment } from '../../api/path-segment.ts'
 import type { Status } from '../../api/status.ts'
@@ -77,7 +75,7 @@ function unlistedSecret(spec: PodSpec, account: ServiceAccount): string | undefi
 const SECRET_REFUSED = (secret: string, account: string): string =>
   `volume with secret.secretName="${secret}" is not allowed because service account ${account} does not reference that secret`
 
-/** What a spec becomes that acts as an account. All Pods of a template share it. */
+/** Memoized, so that Pods from one template share the result. */
 const acting = rememberedWhile((given: PodSpec, account: ServiceAccount): PodSpec => {
   const { name } = account.metadata
   const spec: PodSpec = {

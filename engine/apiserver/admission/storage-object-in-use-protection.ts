@@ -1,6 +1,6 @@
 /**
- * A volume or claim that something uses does not vanish under it: it is born with a finalizer that is taken off when nobody uses
- * it any more.
+ * The StorageObjectInUseProtection plugin adds a finalizer to new PVs, PVCs and VolumeAttributesClasses, so that they
+ * are not removed while in use.
  *
  * Upstream: plugin/pkg/admission/storage/storageobjectinuseprotection
  */

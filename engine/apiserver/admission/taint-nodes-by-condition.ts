@@ -1,5 +1,6 @@
 /**
- * A node begins as not ready, and says so with a taint, so that nothing is placed on it before its kubelet has spoken.
+ * The TaintNodesByCondition plugin adds the not-ready taint to new Nodes, so that no Pod is scheduled before the
+ * kubelet reports Ready.
  *
  * Upstream: plugin/pkg/admission/nodetaint
  */

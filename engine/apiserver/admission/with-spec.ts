@@ -1,4 +1,4 @@
-/** A Pod that is admitted with another spec. */
+/** Replaces the spec of the Pod being admitted. */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod, PodSpec } from '../../api/types.generated.ts'
 import type { Exchange } from '../exchange.ts'

@@ -1,9 +1,9 @@
 /**
- * What the control plane asks for in its first seconds, in the order in which it does: each component that starts makes the objects
- * without which it, or those after it, could not work.
+ * The requests that control plane components send at startup, in order: Leases for leader election, flow control,
+ * APIServices, RBAC and ServiceAccounts.
  *
  * Upstream: pkg/controlplane/instance.go (post-start hooks), cmd/kube-controller-manager/app/controllermanager.go
- * Left out: what only the first look at a feature would make (storage versions, resource pools).
+ * Left out: objects created on first use of a feature (storage versions, resource pools).
  */
 import type { Draft, ResourceName } from '../../api/object.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
@@ -16,7 +16,7 @@ import type { Request } from '../request.ts'
 import { flowSchemas, foundLevels, priorityLevels } from './flow-control.ts'
 import { aggregated, controllerNames, policy } from './policy.ts'
 
-/** A request but for who makes it: that is clear from the program. */
+/** A request without a user. `userAgent` identifies the component. */
 export type FirstRequest = Omit<Request, 'user' | 'trusted'> & { readonly userAgent: string }
 
 const API_SERVER = 'kube-apiserver'
@@ -26,7 +26,7 @@ const SCHEDULER = 'kube-scheduler'
 const LEASES = 'leases.coordination.k8s.io'
 const FLOW_SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io'
 
-/** Kinds of which a control plane makes some, and under which name the API serves them. */
+/** Resource names of the kinds created at startup. */
 const RESOURCES: Readonly<Record<string, ResourceName>> = {
   APIService: 'apiservices.apiregistration.k8s.io',
   ClusterRole: CLUSTER_ROLES,
@@ -51,7 +51,7 @@ const creating =
   (userAgent: string) =>
   (body: Draft): FirstRequest => ({ verb: 'create', ...placeOf(body), body, userAgent })
 
-/** Applied by a manager of this name, over whatever others say. */
+/** A forced server-side apply by the given field manager. */
 const applying =
   (fieldManager: string, subresource?: 'status') =>
   (body: Draft): FirstRequest => ({
@@ -65,9 +65,7 @@ const applying =
     ...(subresource && { subresource }),
   })
 
-// ---- leases, and who became a leader ----
-
-/** Made from the name of the machine on which the API server runs. */
+/** Derived from the API server's hostname. */
 const IDENTITY = 'apiserver-s2bgmziuyb2qrwpoihfaumwpf4'
 
 const lease = (name: string, spec: Draft, metadata: Draft = {}): Draft => ({
@@ -120,14 +118,12 @@ const leaderEvent = (name: string, component: string, at: At, about: Draft): Dra
   reportingInstance: '',
 })
 
-/** A component that has others of its kind waits until it is the leader, and tells so. `revision` is the Lease's. */
+/** The Lease and Event of a leader election. `revision` is the Lease's resourceVersion. */
 function election(name: string, component: string, at: At, revision: number): readonly FirstRequest[] {
   const uid = randomUid(at.draw, LEASES, `kube-system/${name}`, 0, 0)
   const about = { uid, resourceVersion: String(revision) }
   return [leaderLease(name, at), leaderEvent(name, component, at, about)].map(creating(name))
 }
-
-// ---- what the API server tells about itself ----
 
 const configMap = (name: string, data: Draft): Draft => ({
   apiVersion: 'v1',
@@ -136,7 +132,7 @@ const configMap = (name: string, data: Draft): Draft => ({
   data,
 })
 
-/** How servers behind this one know whom it speaks for. */
+/** Tells extension API servers how to authenticate proxied requests. */
 const authentication = configMap('extension-apiserver-authentication', {
   'client-ca-file': CERTIFICATE,
   'requestheader-allowed-names': '["front-proxy-client"]',
@@ -146,11 +142,11 @@ const authentication = configMap('extension-apiserver-authentication', {
   'requestheader-username-headers': '["X-Remote-User"]',
 })
 
-/** Since when it is known which tokens that live in Secrets are still in use. */
+/** The date since which the use of legacy ServiceAccount tokens is tracked. */
 const tokenTracking = (at: At): Draft =>
   configMap('kube-apiserver-legacy-service-account-token-tracking', { since: timestamp(at.now).slice(0, 10) })
 
-/** Group, version, and how much the group and the version count when names are ambiguous. */
+/** Columns: group, version, groupPriorityMinimum, versionPriority. */
 const SERVED = `
 authentication.k8s.io v1 17700 15
  v1 18000 1
@@ -191,8 +187,6 @@ function apiService(line: string): Draft {
 
 const apiServices = SERVED.split('\n').slice(1).map(apiService)
 
-// ---- addresses of Services ----
-
 const range: Draft = { apiVersion: 'networking.k8s.io/v1', kind: 'ServiceCIDR', metadata: { name: 'kubernetes' } }
 
 const readyRange = (since: Millis, more: object): Draft => ({
@@ -222,9 +216,7 @@ const serviceRange = ({ now }: At): readonly FirstRequest[] => [
   )(readyRange(now + seconds(1), { reason: '', message: 'Kubernetes Service CIDR is ready' })),
 ]
 
-// ---- identities of controllers ----
-
-/** Controllers that have a role and are off, or belong to a cloud. */
+/** Controllers that have a role but are disabled or run only in a cloud. */
 const NOT_RUNNING = ['route-controller', 'service-controller', 'selinux-warning-controller']
 
 const accounts: readonly Draft[] = [...controllerNames, 'bootstrap-signer', 'token-cleaner']

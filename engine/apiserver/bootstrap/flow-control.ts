@@ -1,6 +1,5 @@
 /**
- * Which requests go first when the API server has more than it can do: levels that share its seats, and schemas that say whose requests
- * belong to which level.
+ * The default PriorityLevelConfigurations and FlowSchemas of API Priority and Fairness.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap/default.go
  */
@@ -16,7 +15,7 @@ const made = (kind: string, name: string, spec: Draft): Draft => ({
   spec,
 })
 
-/** Seats, how many percent of them it lends, and its queues with how many of them one flow may use. */
+/** `queues` is [queues, handSize]. Without it, excess requests are rejected. */
 const level = (name: string, seats: number, lends: number, queues?: readonly [number, number]): Draft =>
   made('PriorityLevelConfiguration', name, {
     type: 'Limited',
@@ -67,9 +66,9 @@ interface Flow {
   readonly level: string
   readonly precedence: number
   readonly of: readonly Draft[]
-  /** What tells one flow from another; nothing where none waits. */
+  /** The distinguisher method. */
   readonly by?: 'User' | 'Namespace'
-  /** Which requests; all of them when absent. */
+  /** Matches all requests when absent. */
   readonly rules?: Draft
 }
 
@@ -119,7 +118,7 @@ const SCHEMAS = Object.entries({
 
 export const flowSchemas: readonly Draft[] = SCHEMAS.map(([name, spec]) => made('FlowSchema', name, spec))
 
-/** What whoever follows these rules says of each schema: that its level is there. */
+/** The Dangling=False status that the flow control controller writes to each FlowSchema. */
 export const foundLevels = (time: string): readonly Draft[] =>
   SCHEMAS.map(([name, { priorityLevelConfiguration: level }]) => ({
     apiVersion: GROUP,

@@ -1,6 +1,6 @@
 /**
- * What everybody may do in a new cluster: the roles that an API server makes when it first starts, and who has them. Each controller has
- * a role of its own; `admin`, `edit` and `view` are sums of the roles that are made to be part of them.
+ * The default RBAC roles and bindings, including one role per controller and the aggregated roles `admin`, `edit` and
+ * `view`.
  *
  * Upstream: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/{policy,controller_policy,namespace_policy}.go
  */
@@ -10,8 +10,9 @@ import { summed, sumOf } from '../../kinds/rbac/role/aggregation.ts'
 import type { PolicyRule } from '../rbac.ts'
 
 /**
- * A role a paragraph, a rule a line: verbs, resources, then the groups after `in` (the core, if none), single names after `named`, and
- * paths after `at`. `read` and `write` are several verbs. After a role's name stands what it is a part of, and what it is the sum of.
+ * One role per paragraph and one rule per line: verbs, resources, API groups after `in` (default: core), resourceNames
+ * after `named`, nonResourceURLs after `at`. `read` and `write` expand to several verbs. `part of` sets an aggregate-to
+ * label and `sum of` an aggregationRule.
  */
 const ROLES = `
 cluster-admin
@@ -181,7 +182,7 @@ system:kube-scheduler
   patch,update resourceclaims/binding in resource.k8s.io
 `
 
-/** The same for controllers, which are called by their names alone. */
+/** Controller roles, without their `system:controller:` prefix. */
 const CONTROLLER_ROLES = `
 attachdetach-controller
   list,watch persistentvolumeclaims,persistentvolumes
@@ -399,7 +400,7 @@ selinux-warning-controller
   read csidrivers in storage.k8s.io
 `
 
-/** Roles for single namespaces. */
+/** Namespaced Roles. */
 const NAMESPACED_ROLES = `
 kube-system/extension-apiserver-authentication-reader
   read configmaps named extension-apiserver-authentication
@@ -422,7 +423,7 @@ kube-public/system:controller:bootstrap-signer
   record events
 `
 
-/** Who has which role: `group`, `user` or `account` of kube-system. Each controller's account has its controller's role. */
+/** Subjects are a `group`, a `user` or an `account` in kube-system. Controller bindings are generated. */
 const BINDINGS = `
 cluster-admin: group system:masters
 system:monitoring: group system:monitoring
@@ -524,7 +525,7 @@ function subjectOf(text: string): Draft {
   return { kind: kind === 'user' ? 'User' : 'Group', apiGroup: GROUP, name }
 }
 
-/** One binding has another name than its role. */
+/** Bindings whose name differs from their role's. */
 const RENAMED: Readonly<Record<string, string>> = {
   'kube-system/extension-apiserver-authentication-reader':
     'kube-system/system::extension-apiserver-authentication-reader',
@@ -544,7 +545,7 @@ function bindingOf(line: string): Draft {
 
 export const controllerNames = linesOf(CONTROLLER_ROLES).filter((line) => !line.startsWith(' '))
 
-/** Every role and binding, in the order in which they are made. */
+/** All roles and bindings, in creation order. */
 export const policy: readonly Draft[] = [
   ...rolesIn(ROLES),
   ...rolesIn(CONTROLLER_ROLES, CONTROLLER),
@@ -554,7 +555,7 @@ export const policy: readonly Draft[] = [
   ...linesOf(NAMESPACED_BINDINGS).map(bindingOf),
 ]
 
-/** Sums of sums come after what they are the sum of. */
+/** In dependency order. */
 const SUMS = ['view', 'edit', 'admin']
 
 function sums(): readonly Draft[] {
@@ -572,5 +573,5 @@ function sums(): readonly Draft[] {
   })
 }
 
-/** What is applied to the roles that are the sum of others, once these are there. */
+/** Apply configurations with the rules of the aggregated roles. */
 export const aggregated: readonly Draft[] = sums()

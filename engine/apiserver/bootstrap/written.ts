@@ -1,7 +1,6 @@
 /**
- * The objects that a control plane makes in its first seconds and that none of its parts looks at again: nobody works them out until
- * somebody asks for one of their kind. Then the requests that made them happen, at their own time and under their own revisions, as if
- * they had happened before everything else.
+ * Creates bootstrap objects on first access. The startup requests are replayed at their original time and reserved
+ * revisions, so the result is the same as if they had run at startup.
  */
 import type { ResourceName } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
@@ -13,7 +12,7 @@ import { type FirstRequest, firstRequests } from './first-requests.ts'
 
 const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] }
 
-/** Rules mean nothing without those whom they bind. */
+/** Roles and bindings are created together. */
 const POLICY: readonly ResourceName[] = [CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS, ROLES, ROLE_BINDINGS]
 
 const togetherWith = (resource: ResourceName): readonly ResourceName[] =>
@@ -21,10 +20,10 @@ const togetherWith = (resource: ResourceName): readonly ResourceName[] =>
 
 const TRUSTED = { trusted: true } as const
 
-/** Of Events the cluster's own parts say a few words only, which are not enough here. */
+/** Trusted requests store compact Events, which cannot hold these. */
 const isBrief = ({ resource }: FirstRequest): boolean => resource === 'events'
 
-/** The server after a request under a revision that was kept for it. */
+/** Handles a request at its reserved revision. */
 function afterOne(server: ApiServer, first: FirstRequest, revision: number, at: AtServer): ApiServer {
   const before = { ...server, store: { ...server.store, revision: revision - 1 } }
   const [after, { body }] = dispatch(before, { ...first, user: API_SERVER, ...(isBrief(first) ? {} : TRUSTED) }, at)
@@ -32,7 +31,7 @@ function afterOne(server: ApiServer, first: FirstRequest, revision: number, at: 
   return after
 }
 
-/** The server with the first objects of a kind, and of what belongs to it. Nobody had a say in anything then. */
+/** Creates a resource's bootstrap objects, bypassing dynamic admission, which did not exist at startup. */
 export function withFirstObjects(server: ApiServer, resource: ResourceName, { draw }: AtServer): ApiServer {
   const { isGuarded, ...unguarded } = server
   const { store, bootstrap } = server

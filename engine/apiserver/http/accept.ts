@@ -1,5 +1,5 @@
 /**
- * In which form the client wants its answer: JSON or YAML, the object itself, a table of it, or its metadata only.
+ * Content negotiation: picks the media type and the Table or PartialObjectMetadata transform from the Accept header.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotiate.go, go-restful's own check
  */
@@ -34,7 +34,7 @@ const clausesOf = (header: string): readonly Clause[] =>
     .map(clauseOf)
     .sort((a, b) => b.quality - a.quality)
 
-/** The router looks first, and knows only whole types. */
+/** go-restful checks first and accepts only exact types or the full wildcard. */
 const isRouted = (header: string): boolean =>
   header.split(',').some((part) => {
     const type = part.split(';', 1)[0]!.trim()
@@ -43,7 +43,6 @@ const isRouted = (header: string): boolean =>
 
 const TRANSFORMS: readonly string[] = ['Table', 'PartialObjectMetadata', 'PartialObjectMetadataList']
 
-/** The form that a clause asks for; undefined if there is no such form. */
 function formOf({ type, parameters }: Clause): Form | undefined {
   const mediaType = type === '*/*' ? JSON_TYPE : type
   if (!BODY_TYPES.includes(mediaType)) return undefined
@@ -53,7 +52,7 @@ function formOf({ type, parameters }: Clause): Form | undefined {
   return { mediaType, transform: as as Transform, version: v }
 }
 
-/** What can be listed can be watched, and is sent event by event. */
+/** Media types of watch streams. */
 export const STREAMS = [JSON_TYPE, PROTOBUF_TYPE].map((type) => `${type};stream=watch`)
 
 function notRouted(verb: Verb): Status {
@@ -66,7 +65,7 @@ export const notAcceptable = (types: readonly string[] = BODY_TYPES): Status =>
 
 export const JSON_FORM: Form = { mediaType: JSON_TYPE }
 
-/** What is never stored has no other form than its own. */
+/** Virtual resources support no transforms. */
 export function negotiate(header: string | undefined, verb: Verb, isStored: boolean): Form | Status {
   if (!header) return JSON_FORM
   if (!isRouted(header)) return notRouted(verb)
@@ -77,7 +76,7 @@ export function negotiate(header: string | undefined, verb: Verb, isStored: bool
   return notAcceptable()
 }
 
-/** Discovery comes in one piece for those who ask for it. */
+/** Whether the client accepts aggregated discovery. */
 export function wantsAggregated(header: string | undefined): boolean {
   for (const { type, parameters } of clausesOf(header ?? '')) {
     if (type !== JSON_TYPE) continue

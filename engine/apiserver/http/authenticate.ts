@@ -1,8 +1,9 @@
 /**
- * Who asks: whom the connection identifies, or whom the token belongs to, or nobody in particular. A wrong token is worse than none.
+ * Authentication by client certificate or bearer token. A request without credentials is anonymous; invalid credentials
+ * give 401.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/authentication/request
- * Left out: impersonation, OpenID Connect, authenticating proxies.
+ * Left out: OpenID Connect, authenticating proxies.
  */
 import type { Status } from '../../api/status.ts'
 import { userOfCertificate } from '../machine-credentials.ts'

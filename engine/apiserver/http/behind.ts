@@ -1,8 +1,8 @@
 /**
- * Which APIs are served by others than this server, and what there is in them: their own lists say so.
+ * The aggregation layer: finds the APIService for a path and fetches discovery from extension API servers.
  *
  * Upstream: staging/src/k8s.io/kube-aggregator/pkg/apiserver
- * Left out: what they would say about their schemas (OpenAPI).
+ * Left out: OpenAPI aggregation.
  */
 import type { ServedKind } from '../../api/schema.ts'
 import type { APIService } from '../../api/types.generated.ts'
@@ -12,7 +12,7 @@ import type { AtServer } from '../server.ts'
 
 const API_SERVICES = 'apiservices.apiregistration.k8s.io'
 
-/** Who answers for a path of `/apis/GROUP/VERSION`, if it is somebody else. */
+/** The remote APIService for a path under `/apis/GROUP/VERSION`. */
 export function apiBehind(store: Store, path: string): APIService | undefined {
   const [, root, group, version] = path.split('/')
   if (root !== 'apis' || !version) return undefined
@@ -20,7 +20,7 @@ export function apiBehind(store: Store, path: string): APIService | undefined {
   return api?.spec?.service ? api : undefined
 }
 
-/** Who asks when nobody in particular wants to know. */
+/** The identity used for discovery requests. */
 const AGGREGATOR: User = { name: 'system:kube-aggregator', groups: ['system:masters'] }
 
 interface Listed {
@@ -50,10 +50,10 @@ function kindsOf(api: APIService, at: AtServer): readonly ServedKind[] {
 const apisBehind = (store: Store): readonly APIService[] =>
   (listObjects(store, API_SERVICES) as readonly unknown[] as readonly APIService[]).filter(({ spec }) => spec?.service)
 
-/** Kinds of which only the names are known here. */
+/** Kinds of aggregated APIs, without schemas. */
 export const kindsBehind = (store: Store, at: AtServer): readonly ServedKind[] =>
   at.behind ? apisBehind(store).flatMap((api) => kindsOf(api, at)) : []
 
-/** Groups and their versions are told even while nobody answers for them. */
+/** Groups and versions are listed even while their server is unavailable. */
 export const groupsBehind = (store: Store): readonly Pick<ServedKind, 'group' | 'version'>[] =>
   apisBehind(store).map(({ spec }) => ({ group: spec!.group ?? '', version: spec!.version ?? '' }))

@@ -1,8 +1,9 @@
 /**
- * Reads the body of a request: which format it is in, and what is wrong with it before anyone looks at what it says.
+ * Parses a request body as JSON, YAML or protobuf.
  *
- * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/{json,yaml}, apiserver/pkg/endpoints/handlers/negotiation
- * Left out: CBOR; a value that comes twice under one key of YAML is told only for keys, not for merged maps.
+ * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/{json,yaml},
+ * apiserver/pkg/endpoints/handlers/negotiation
+ * Left out: CBOR; duplicate key errors for YAML merge keys.
  */
 
 import { headRefusal, summaryOf } from '../../api/decode-body.ts'
@@ -20,13 +21,13 @@ export const PROTOBUF_TYPE = 'application/vnd.kubernetes.protobuf'
 
 export const BODY_TYPES = [JSON_TYPE, YAML_TYPE, PROTOBUF_TYPE]
 
-/** What upstream takes: three mebibytes. */
+/** Upstream's limit of 3 MiB. */
 export const MOST_BYTES = 3 * 1024 * 1024
 
 export const tooLarge = (): Status =>
   failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${MOST_BYTES}`)
 
-/** JSON as it came, or the value of something else with what was found wrong while reading it. */
+/** Raw JSON text, a parsed value with its strict decoding errors, or a failure. */
 export type ReadBody =
   | { readonly text: string }
   | { readonly value: unknown; readonly mistakes: readonly string[] }
@@ -49,7 +50,7 @@ function inKeyOrder(value: unknown): unknown {
   )
 }
 
-/** The first document of a text, or Go's words about it. */
+/** Parses the first document. Errors use Go's message. */
 export function readYaml(text: string): { readonly value: unknown } | { readonly problem: string } {
   const document = splitYaml(text)[0]?.text ?? ''
   const result = parseYaml(document, { allowsRepeated: true })
@@ -67,7 +68,7 @@ function yamlBody(text: string, kind: string): ReadBody {
   return { refused: badRequest(message) }
 }
 
-/** A body of bytes, one character a byte. */
+/** The body is a binary string with one character per byte. */
 function protobufBody(bytes: string, kind: string): ReadBody {
   const read = readProtobuf(bytes)
   if ('value' in read) return { value: read.value, mistakes: [] }

@@ -1,5 +1,5 @@
 /**
- * What the server answers beside its resources: whether it is well, which version it is, where its paths are, and which APIs it serves.
+ * Non-resource endpoints: healthz, livez, readyz, version, discovery, OpenAPI, metrics and OIDC discovery.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/{healthz,routes}, endpoints/discovery
  * Left out: profiling.
@@ -120,7 +120,7 @@ const openIdConfiguration = (): PlainAnswer => ({
   },
 })
 
-/** Of the key with which tokens are signed; signatures are made up, and nobody checks them. */
+/** The JWKS for ServiceAccount tokens. The key is not cryptographically real. */
 const publicKeys = (at: AtServer): PlainAnswer => ({
   code: 200,
   contentType: 'application/jwk-set+json',
@@ -172,7 +172,7 @@ function openapi([, , ...rest]: readonly string[], kinds: Kinds): PlainAnswer | 
   return found(root === 'api' ? openapiDocument('', first, kinds) : openapiDocument(first, second, kinds))
 }
 
-/** Pages for people, who must say that they want text. */
+/** z-pages require an Accept header with text/plain. */
 function onlyText(accept: string | undefined): PlainAnswer {
   if (accept?.includes('text/plain')) return textAnswer(200, 'not modelled\n')
   const refusal = notAcceptable([JSON_TYPE, YAML_TYPE, 'text/plain'])
@@ -186,7 +186,7 @@ const MOVED: PlainAnswer = {
   body: '<a href="/debug/pprof/">Found</a>.\n\n',
 }
 
-/** The answer to a path that is no resource; undefined if there is none. */
+/** Serves a non-resource path. Returns undefined if the path is unknown. */
 export function endpoint(
   store: Store,
   path: string,

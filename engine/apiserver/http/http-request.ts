@@ -1,5 +1,6 @@
 /**
- * Makes the server's own request of an HTTP request. What cannot be read is not refused here but noted, and said to those who may ask.
+ * Converts an HTTP request into an API request. Parse errors are attached to the request and reported only after
+ * authorization.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers
  */
@@ -39,7 +40,7 @@ const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
   'application/apply-patch+yaml': 'apply',
 }
 
-/** What has no type in the server has no strategic patches either, and is told so by other code. */
+/** Custom resources do not support strategic merge patch. */
 const UNTYPED = Object.keys(PATCH_TYPES).filter((type) => PATCH_TYPES[type] !== 'strategic')
 
 const unsupportedPatch = ({ custom }: ServedKind): Status =>
@@ -52,7 +53,7 @@ const isObject = (value: unknown): value is Draft => word(value) === 'object' &&
 
 const GO_MAP = 'map[string]interface {}'
 
-/** How each kind of patch says that it cannot be read. */
+/** The decoding error message for each patch type. */
 const WORDS: Readonly<Record<'json' | 'merge' | 'strategic', (problem: string) => string>> = {
   json: (problem) => `error decoding patch: ${problem}`,
   merge: (problem) => `error decoding patch: ${problem}`,
@@ -87,7 +88,7 @@ function patchBody(text: string, type: 'json' | 'merge' | 'strategic'): Part {
   return { ...part, mistakes: repeatedFields(parsed.value, parsed.duplicates).map((path) => `${heading} "${path}"`) }
 }
 
-/** The body of an apply is YAML, of which JSON is a part. */
+/** An apply body is YAML, which includes JSON. */
 function applyBody(text: string): Part {
   const read = readYaml(text)
   if ('problem' in read)
@@ -161,7 +162,7 @@ function deletePart(http: HttpRequest, query: Query): Part {
   return optioned(deleteOptions(query, body.value))
 }
 
-/** Doors that lead to a kubelet take what they are asked from the query. */
+/** Subresources that are proxied to the kubelet take their options from the query. */
 const TO_KUBELET: readonly string[] = ['log', 'exec', 'attach', 'portforward']
 
 const LISTS: readonly string[] = ['command', 'ports']
@@ -169,7 +170,6 @@ const LISTS: readonly string[] = ['command', 'ports']
 const parametersOf = (query: Query): Draft =>
   Object.fromEntries([...query].map(([name, values]) => [name, LISTS.includes(name) ? values : values[0]]))
 
-/** Once one could ask for an object as one would write it. */
 const NO_EXPORT = 'the export parameter, deprecated since v1.14, is no longer supported'
 
 function readPart(query: Query, verb: Verb): Part {

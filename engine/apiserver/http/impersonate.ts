@@ -1,8 +1,8 @@
 /**
- * Acting as somebody else, which the Impersonate headers ask for: who may do it is a matter of rules like everything else.
+ * User impersonation through the Impersonate-* headers, including constrained impersonation.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation
- * Left out: service accounts that may act as the node they are on; acting as somebody at paths that are no resources.
+ * Left out: the associated-node mode; constrained impersonation on non-resource paths.
  */
 import { isStatus, type Status } from '../../api/status.ts'
 import { goQuote } from '../../std/go-text.ts'
@@ -68,7 +68,7 @@ const about = (resource: string, name: string, more: Partial<Question> = {}): Qu
   ...more,
 })
 
-/** Each attribute must be granted on its own. */
+/** Each impersonated attribute is authorized separately. */
 function questions({ name, uid, groups, extra }: Wanted): readonly Question[] {
   const [, namespace, account] = SERVICE_ACCOUNT.exec(name) ?? []
   return [
@@ -88,7 +88,7 @@ const becoming = (wanted: Wanted): User => ({
   ...(Object.keys(wanted.extra).length > 0 && { extra: wanted.extra }),
 })
 
-/** A way to act as somebody for some requests only. Nodes and accounts are taken whole or not at all. */
+/** The constrained impersonation mode. Nodes and ServiceAccounts cannot be combined with a uid, groups or extras. */
 function modeFor({ name, uid, groups, extra }: Wanted): string | undefined {
   const isBare = uid === '' && groups.length === 0 && Object.keys(extra).length === 0
   if (name.startsWith('system:node:')) return isBare ? 'arbitrary-node' : undefined
@@ -101,7 +101,7 @@ function objection(server: ApiServer, asked: readonly Attributes[]): Status | un
   return wrong && refusal(wrong)
 }
 
-/** The request itself must be granted to those who act as somebody, and then whom they act as. */
+/** Constrained impersonation needs permission for both the request and the identity. */
 function narrowObjection(server: ApiServer, user: User, wanted: Wanted, request: Attributes): Status | undefined {
   const mode = modeFor(wanted)!
   const whom = questions(wanted).map((question) => ({ ...question, group: AUTHENTICATION }))
@@ -112,11 +112,11 @@ function narrowObjection(server: ApiServer, user: User, wanted: Wanted, request:
   ])
 }
 
-/** The server first tries what last worked: who may act as anybody at all hears of that. */
+/** Upstream tries the last successful mode first, so users with the legacy `impersonate` verb get the legacy error. */
 const hasActed = (server: ApiServer, user: User): boolean =>
   grantsFor(server.store, user, '').some(({ rules }) => rules.some(({ verbs }) => verbs?.includes('impersonate')))
 
-/** Whom the request is made as: the user, somebody else, or nobody because that is refused. */
+/** Returns the effective user, or an error if impersonation is denied. */
 export function impersonated(
   server: ApiServer,
   http: HttpRequest,

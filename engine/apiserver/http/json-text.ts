@@ -1,5 +1,5 @@
 /**
- * A body as it goes out: in one line for programs, on many for people, who ask with curl or a browser.
+ * Serialises a JSON response. It is pretty-printed for `?pretty`, curl, wget and browsers.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotiate.go (isPrettyPrint)
  */
@@ -19,6 +19,6 @@ function isForPeople(path: string, userAgent: string): boolean {
   return said ? /^(1|t|true)$/i.test(said) : PEOPLE.test(userAgent)
 }
 
-/** `path` is what was asked for, with its query. Only people mind the order of fields. */
+/** `path` includes the query. Only pretty-printed output uses Go's field order. */
 export const jsonText = (path: string, userAgent: string | undefined, body: Draft): string =>
   isForPeople(path, userAgent ?? '') ? goJson(asWritten(body as TreeMap), '  ') : `${JSON.stringify(body)}\n`

@@ -1,4 +1,4 @@
-/** HTTP messages as plain data: what comes in at the API server's door, and what goes out. */
+/** HTTP requests and responses as plain data. */
 import type { Draft } from '../../api/object.ts'
 import type { IncludeObject } from '../../api/table.ts'
 import type { Watch } from '../watch.ts'
@@ -6,20 +6,20 @@ import type { Form } from './accept.ts'
 
 export interface HttpRequest {
   readonly method: string
-  /** With its query, as it was sent. */
+  /** The raw path, including the query. */
   readonly path: string
-  /** Names in lower case. */
+  /** Header names are lower case. */
   readonly headers: Readonly<Record<string, string | readonly string[]>>
-  /** Text; of bytes that are none, one character for each. */
+  /** Text, or a binary string with one character per byte. */
   readonly body: string
 }
 
 export interface HttpResponse {
   readonly code: number
   readonly headers: Readonly<Record<string, string | readonly string[]>>
-  /** A JSON value, or text; in protobuf, one character a byte. */
+  /** A JSON value, text, or a binary string for protobuf. */
   readonly body: Draft | string | undefined
-  /** The response goes on: these are the events to send, in this form. */
+  /** Set for a streaming watch response. */
   readonly watch?: { readonly watch: Watch; readonly form: Form; readonly include: IncludeObject }
 }
 

@@ -1,5 +1,5 @@
 /**
- * The query of a URL as options, and what is wrong with it.
+ * Parses and validates ListOptions, CreateOptions, UpdateOptions, PatchOptions and DeleteOptions.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/{v1/conversion.go,v1/validation}
  */
@@ -23,7 +23,7 @@ const NUMBERS = ['limit', 'timeoutSeconds', 'gracePeriodSeconds'] as const
 
 const TEXTS = ['labelSelector', 'fieldSelector', 'continue', 'resourceVersion', 'resourceVersionMatch'] as const
 
-/** Go's idea of a flag in a query: there and not denied. */
+/** As in Go, a boolean parameter is true unless it is absent, `false` or `0`. */
 export const isTrue = (value: string | undefined): boolean => value !== undefined && value !== 'false' && value !== '0'
 
 type Mutable = { -readonly [K in keyof Options]: Options[K] }

@@ -1,7 +1,6 @@
 /**
- * Messages of the table's types, read into the JSON values that say the same and written from them. The table leads: what it does
- * not know is passed over, as every reader of protobuf does. Scalars that are no pointers are on the wire even when they are empty,
- * and JSON leaves them out.
+ * Schema-driven conversion between protobuf messages and JSON values. Unknown fields are skipped. Zero-valued
+ * non-pointer scalars appear on the wire but not in JSON.
  *
  * Upstream: the generated.pb.go beside each API's types
  */
@@ -12,7 +11,7 @@ import { type MessagePlan, messagePlan } from './protobuf-plan.ts'
 import { type Read, SCALAR_FORMS, type ScalarForm } from './protobuf-scalars.ts'
 import { readMessage, type WireField, type WireValue, writeField } from './protobuf-wire.ts'
 
-/** How one value of a type is read and written: no list of a field and no map. */
+/** The codec for a single value. Repeated fields and maps are handled by the caller. */
 type Form = ScalarForm
 
 const formed = new WeakMap<FieldType, Form>()
@@ -31,10 +30,10 @@ function newForm(is: FieldType): Form {
   return struct(() => [{ number: 1, name: ITEMS, field: { is, number: 1 } }], ITEMS)
 }
 
-/** A list inside of something becomes a message of its own, with the list as its only field. */
+/** A nested list is wrapped in a message with this single field. */
 const ITEMS = 'items'
 
-/** An object inside of another (a claim in a StatefulSet) has no envelope; its kind and version follow from its place. */
+/** A nested object, such as a volumeClaimTemplate, has no envelope. Its kind and version come from the schema. */
 function objectForm(type: TypeName): Form {
   const form = struct(() => messagePlan(type))
   const served = allServed().find((kind) => kind.type === type)
@@ -49,7 +48,7 @@ function objectForm(type: TypeName): Form {
   }
 }
 
-/** With `only`, the value of that field stands for the whole message. */
+/** With `only`, the message is unwrapped to that field's value. */
 function struct(plan: () => MessagePlan, only?: string): Form {
   return {
     read: (wire) => {
@@ -61,20 +60,18 @@ function struct(plan: () => MessagePlan, only?: string): Form {
   }
 }
 
-// ---- reading ----
-
 const isEmpty = (value: unknown): boolean => value === '' || value === 0 || value === false
 
-/** Whether JSON would write what stands on the wire. */
+/** Whether the decoded value appears in JSON (omitempty). */
 const isWritten = (value: unknown, { is, presence }: Field): boolean =>
   presence !== undefined || !('scalar' in is) || !isEmpty(value) || is.scalar === 'intOrString'
 
 const KEY: FieldType = { scalar: 'string' }
 
-/** What an entry without a value stands for. */
+/** The zero value of a map entry. */
 const emptyOf = (is: FieldType): unknown => ('scalar' in is ? '' : 'list' in is ? [] : {})
 
-/** An entry of a map is a message: its key, its value. */
+/** A map entry is a message with a key and a value. */
 function readEntry(values: FieldType, wire: WireValue, into: Mutable): string | undefined {
   const message = readMessage('bytes' in wire ? wire.bytes : '')
   if ('problem' in message) return message.problem
@@ -91,7 +88,7 @@ function readEntry(values: FieldType, wire: WireValue, into: Mutable): string | 
 
 type Mutable = { [name: string]: unknown }
 
-/** Reads one occurrence of a field into the object; the problem if there is one. */
+/** Reads one occurrence of a field into the object. Returns an error message on failure. */
 function readField(name: string, field: Field, wire: WireValue, into: Mutable): string | undefined {
   const { is } = field
   if ('map' in is) return readEntry(is.map, wire, (into[name] ??= {}) as Mutable)
@@ -127,12 +124,10 @@ function readStruct(plan: MessagePlan, bytes: string): Read {
 
 const NULLABLE: readonly string[] = ['time', 'microTime']
 
-/** Always written, and nothing in Go: a list, a map, a time, a pointer. */
+/** Fields without omitempty whose Go zero value is serialised as null. */
 const isNullWhenAbsent = ({ is, presence }: Field): boolean =>
   presence === 'null' ||
   (presence === 'always' && ('list' in is || 'map' in is || ('scalar' in is && NULLABLE.includes(is.scalar))))
-
-// ---- writing ----
 
 const writeOne = (number: number, is: FieldType, value: unknown): string =>
   writeField({ number, value: formOf(is).write(value) })
@@ -143,7 +138,7 @@ function writeEntries(number: number, is: FieldType, values: Draft): string {
   return keys.map((key) => writeField({ number, value: { bytes: entry(key) } })).join('')
 }
 
-/** What nobody named is not written; every reader takes it for empty. */
+/** Unset fields are omitted; decoders use the zero value. */
 function writeValue(number: number, { is }: Field, value: unknown): string {
   if (value === undefined || value === null) return ''
   if ('list' in is) return (value as readonly unknown[]).map((item) => writeOne(number, is.list, item)).join('')
@@ -159,14 +154,12 @@ const writeStruct = (plan: MessagePlan, object: Draft): string =>
     )
     .join('')
 
-// ---- one of several ----
-
 const SCHEMA: FieldType = { type: 'apiextensions.v1.JSONSchemaProps' }
 const STRINGS: FieldType = { list: { scalar: 'string' } }
 
 const isStruct = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** A message of which one field is set: a schema, or something else. */
+/** A union of a schema and one other type. */
 function union(schemaNumber: number, otherNumber: number, other: FieldType): Form {
   const plan: MessagePlan = [
     { number: schemaNumber, name: 'schema', field: { is: SCHEMA, number: schemaNumber } },
@@ -184,7 +177,7 @@ function union(schemaNumber: number, otherNumber: number, other: FieldType): For
   }
 }
 
-/** Values in a CustomResourceDefinition that are a schema or something shorter, by their Go type. */
+/** The JSONSchemaProps unions of CustomResourceDefinitions, by Go type. */
 const UNIONS: Readonly<Record<string, Form>> = {
   'v1.JSONSchemaPropsOrArray': union(1, 2, { list: SCHEMA }),
   'v1.JSONSchemaPropsOrBool': union(2, 1, { scalar: 'boolean' }),

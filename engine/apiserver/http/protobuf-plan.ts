@@ -1,6 +1,6 @@
 /**
- * Which number of a message is which field of a type, read off the table of types. What is one object in JSON may be a message in a
- * message here: a Go struct that is embedded in another keeps a number of its own.
+ * Maps protobuf field numbers to schema fields. An embedded Go struct is inlined in JSON but is a nested message in
+ * protobuf.
  */
 import type { Field, ObjectType, TypeName } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
@@ -9,7 +9,7 @@ export type MessagePart =
   | { readonly number: number; readonly name: string; readonly field: Field }
   | { readonly number: number; readonly embedded: MessagePlan }
 
-/** The parts of a message, least number first. */
+/** Sorted by field number. */
 export type MessagePlan = readonly MessagePart[]
 
 /** The number of an embedded struct in the struct that holds it. */
@@ -33,7 +33,7 @@ function embeddedNumber(owner: string, name: string): number {
   return number
 }
 
-/** The fields of a struct in pieces: those of its own, and those of each struct that is embedded in it. */
+/** Groups a struct's fields into its own and those of each embedded struct. */
 function planOf(
   owner: string,
   fields: readonly (readonly [path: readonly string[], name: string, field: Field])[],
@@ -50,7 +50,7 @@ function planOf(
 
 const HEAD = ['apiVersion', 'kind']
 
-/** Kind and version of an object stand in the envelope, not in the message, whose numbers begin anew after them. */
+/** A top-level object keeps kind and apiVersion in the envelope, so their field numbers are reused in the message. */
 const isHeaded = (fields: ObjectType['fields']): boolean =>
   Object.entries(fields).some(([name, { number }]) => number === fields.kind?.number && !HEAD.includes(name))
 

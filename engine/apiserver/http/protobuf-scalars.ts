@@ -1,9 +1,8 @@
 /**
- * Values that are no structs of fields, as protobuf carries them and as JSON does: times as seconds and nanoseconds, quantities as
- * messages that hold a text, what may be anything as JSON inside a message.
+ * Protobuf codecs for scalars and for Time, MicroTime, Quantity, IntOrString and RawExtension.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/{apis/meta/v1,api/resource,util/intstr,runtime}/generated.proto
- * Left out: 64-bit integers beyond 2^53 lose digits, as everywhere here.
+ * Left out: exact 64-bit integers beyond 2^53.
  */
 import type { Scalar } from '../../api/schema.ts'
 import { decodeBase64, encodeBase64 } from '../../std/base64.ts'
@@ -11,7 +10,7 @@ import { parseJson, withPlainNumbers } from '../../std/json.ts'
 import { parseUnix, unixTimestamp } from '../../std/time.ts'
 import { byteList, bytesOfText, readMessage, textOfBytes, type WireValue, writeField } from './protobuf-wire.ts'
 
-/** A value as JSON has it, or why the bytes are none of this type. `value` is undefined for no time at all. */
+/** A JSON value or a decoding error. `value` is undefined for a zero time. */
 export type Read = { readonly value: unknown } | { readonly problem: string }
 
 export interface ScalarForm {
@@ -23,11 +22,9 @@ const illegal = (field: string, wire: WireValue): Read => ({
   problem: `proto: wrong wireType = ${'varint' in wire ? 0 : 'bytes' in wire ? 2 : 1} for field ${field}`,
 })
 
-// ---- plain scalars ----
-
 const LARGEST = 2n ** 63n - 1n
 
-/** A double that stands for the largest integer may be one more than that. */
+/** MaxInt64 rounds up as a double, so clamp it. */
 const inRange = (value: bigint): bigint => (value > LARGEST ? LARGEST : value)
 
 const integer: ScalarForm = {
@@ -70,9 +67,7 @@ const bytes: ScalarForm = {
   }),
 }
 
-// ---- messages that read themselves ----
-
-/** The last value of each number, which is the one that counts. */
+/** For a repeated field number, the last value wins. */
 function numbersOf(wire: WireValue): ReadonlyMap<number, WireValue> | { readonly problem: string } {
   if (!('bytes' in wire)) return { problem: 'proto: wrong wireType = 0 for field Message' }
   const message = readMessage(wire.bytes)
@@ -108,7 +103,7 @@ const quantity: ScalarForm = {
 
 const NANOS_PER_MICRO = 1000
 
-/** Whole seconds, or with microseconds. Neither seconds nor nanoseconds is no time. */
+/** Time or MicroTime. Zero seconds and nanoseconds mean unset. */
 const time = (hasMicros: boolean): ScalarForm => ({
   read: reading((fields) => {
     const [seconds, nanos] = [numberAt(fields, 1), numberAt(fields, 2)]
@@ -137,7 +132,7 @@ const intOrString: ScalarForm = {
       : message([1, integer.write(0)], [2, integer.write(value)], [3, text.write('')]),
 }
 
-/** Anything: JSON inside a message. */
+/** RawExtension: JSON inside a message. */
 export const json: ScalarForm = {
   read: reading((fields) => {
     const read = text.read(fields.get(1) ?? NOTHING)

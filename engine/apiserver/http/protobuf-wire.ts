@@ -1,14 +1,13 @@
 /**
- * The wire form of protobuf: a message is a row of numbered values, each a varint, a fixed number or a piece of bytes. Bytes are a
- * string here, one character a byte, because that is what the body of a request is.
+ * The protobuf wire format. Bytes are binary strings with one character per byte, like request bodies.
  *
  * Upstream: github.com/gogo/protobuf
- * Left out: groups, which nobody writes any more.
+ * Left out: the deprecated group wire types.
  */
 import { utf8Bytes } from '../../std/base64.ts'
 import { utf8TextOf } from '../../std/bytes.ts'
 
-/** Varints keep their 64 bits; `fixed` has 4 or 8 bytes, least first. */
+/** Varints keep all 64 bits. `fixed` is 4 or 8 bytes, little-endian. */
 export type WireValue = { readonly varint: bigint } | { readonly bytes: string } | { readonly fixed: string }
 
 export interface WireField {
@@ -16,7 +15,7 @@ export interface WireField {
   readonly value: WireValue
 }
 
-/** The values of a message in their order, or in Go's words why it is none. */
+/** The fields of a message in wire order, or Go's error message. */
 export type WireMessage = { readonly fields: readonly WireField[] } | { readonly problem: string }
 
 const VARINT = 0
@@ -37,7 +36,7 @@ function fail(reader: Reader, problem: string): undefined {
 
 const MOST_VARINT_BYTES = 10
 
-/** Up to seven bytes fit into a number; only longer ones need more. */
+/** The first seven bytes fit in a number, which avoids BigInt arithmetic. */
 function readVarint(reader: Reader): bigint {
   let value = 0n
   let small = 0
@@ -86,11 +85,9 @@ export const byteList = (bytes: string): readonly number[] => Array.from(bytes, 
 
 const ASCII = /^[\0-\x7f]*$/
 
-/** Undefined when the bytes are no UTF-8. */
+/** Undefined for invalid UTF-8. */
 export const textOfBytes = (bytes: string): string | undefined =>
   ASCII.test(bytes) ? bytes : utf8TextOf(byteList(bytes))
-
-// ---- writing ----
 
 export function writeVarint(value: bigint): string {
   let rest = BigInt.asUintN(64, value)

@@ -1,9 +1,9 @@
 /**
- * Bodies in protobuf: four letters that say so, an envelope with version and kind, and the object in it. kubectl and every controller
- * written in Go sends built-in kinds this way; the same pipeline as JSON takes the value from here.
+ * The Kubernetes protobuf serialiser: a magic prefix, then a runtime.Unknown envelope with TypeMeta and the object. Go
+ * clients send built-in kinds this way.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go
- * Left out: the envelope's own content type and encoding, which nobody sets.
+ * Left out: the envelope's contentType and contentEncoding.
  */
 import type { Draft } from '../../api/object.ts'
 import type { TypeName } from '../../api/schema.ts'
@@ -17,10 +17,10 @@ const NO_MAGIC = 'provided data does not appear to be a protobuf message, expect
 
 export type ReadProtobuf =
   | { readonly value: Draft }
-  /** With what the envelope says, where it says something. */
+  /** Includes the envelope's TypeMeta, if it could be read. */
   | { readonly problem: string; readonly apiVersion?: string; readonly kind?: string }
 
-/** The type of an object of this kind, whether it is served or only sent; undefined for what has no protobuf form. */
+/** The schema type of a kind, or undefined if it has no protobuf encoding. */
 export function typeOfKind(apiVersion: string, kind: string): TypeName | undefined {
   const served = kindOfObject(apiVersion, kind)
   if (served) return served.type
@@ -34,7 +34,7 @@ const piece = (message: WireMessage, number: number): string => {
   return found && 'bytes' in found ? found.bytes : ''
 }
 
-/** `bytes`: one character a byte. */
+/** `bytes` is a binary string. */
 export function readProtobuf(bytes: string): ReadProtobuf {
   if (!bytes.startsWith(MAGIC)) return { problem: NO_MAGIC }
   const envelope = readMessage(bytes.slice(MAGIC.length))
@@ -66,7 +66,7 @@ function writeList(apiVersion: string, kind: string, { metadata, items }: Draft)
   return head + items.map((item) => writeField({ number: 2, value: { bytes: writeTyped(type, item) } })).join('')
 }
 
-/** The object in its envelope; undefined for what has no protobuf form: tables, custom resources. */
+/** Returns undefined for Tables and custom resources, which have no protobuf encoding. */
 export function writeProtobuf(object: Draft): string | undefined {
   const { apiVersion, kind } = object as { readonly apiVersion?: string; readonly kind?: string }
   if (!apiVersion || !kind) return undefined
@@ -78,11 +78,11 @@ export function writeProtobuf(object: Draft): string | undefined {
   return MAGIC + head + writeField({ number: 2, value: { bytes: raw } }) + text(3, '') + text(4, '')
 }
 
-/** The length of a frame in four bytes, most first. */
+/** A four-byte big-endian length prefix. */
 const frameLength = (length: number): string =>
   String.fromCharCode((length >>> 24) & 255, (length >>> 16) & 255, (length >>> 8) & 255, length & 255)
 
-/** An event of a watch as one frame of its stream; undefined when its object has no protobuf form. */
+/** Encodes a watch event as a frame. Undefined if the object has no protobuf encoding. */
 export function writeWatchFrame(type: string, object: Draft): string | undefined {
   const raw = writeProtobuf(object)
   if (raw === undefined) return undefined

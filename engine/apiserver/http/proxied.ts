@@ -1,5 +1,5 @@
 /**
- * A request that goes on to a server in the cluster, taken apart: whom it is for, and what is to be passed on.
+ * Parses a request to a proxy subresource into its target and the request to forward.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/net/port_split.go
  */
@@ -18,7 +18,7 @@ function splitName(text: string): readonly [scheme: string, name: string, port: 
 
 const BEHIND = /^[^?]*?\/(?:pods|services|nodes)\/[^/?]+\/proxy(.*)$/s
 
-/** Meant for the API server alone. */
+/** Headers that are not forwarded. */
 const OWN_HEADERS = ['authorization', 'accept-encoding', 'connection', 'content-length']
 
 const passedHeaders = ({ headers }: HttpRequest): ProxiedRequest['headers'] =>

@@ -1,5 +1,5 @@
 /**
- * Names that come twice in an object of a JSON patch, by their paths and in the order of the text.
+ * The paths of duplicate keys in a patch, in source order.
  *
  * Upstream: sigs.k8s.io/json (UnmarshalStrict)
  */

@@ -1,4 +1,8 @@
-/** Events of a watch in the form that the client asked for. Upstream: apiserver/pkg/endpoints/handlers/watch.go */
+/**
+ * Transforms watch events into the negotiated format.
+ *
+ * Upstream: apiserver/pkg/endpoints/handlers/watch.go
+ */
 import { emptyValueOf } from '../../api/empty-value.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import type { TypeName } from '../../api/schema.ts'
@@ -17,7 +21,7 @@ export interface ShownEvent {
   readonly object: unknown
 }
 
-/** `watch` is the watch before it told these. A table says what its columns are once, with the first event. */
+/** `watch` is the state before these events. Only the first Table carries column definitions. */
 export function representEvents(
   events: readonly WatchEvent[],
   watch: Watch,
@@ -33,7 +37,7 @@ export function representEvents(
   })
 }
 
-/** An object of which nothing was ever said: its lists are there, and empty. */
+/** Replaces the null lists of a zero value with empty ones. */
 const blankOf = (value: unknown): unknown => {
   if (value === null) return []
   if (typeof value !== 'object') return value
@@ -42,7 +46,7 @@ const blankOf = (value: unknown): unknown => {
 
 type Row = { readonly cells: readonly unknown[]; readonly object: unknown }
 
-/** A bookmark is an object of which nothing is said but the version, and has a row like any other. Its metadata comes in any case. */
+/** A bookmark has only a resourceVersion but still gets a row, which always includes its metadata. */
 function bookmarkTable(object: KubeObject, type: TypeName, form: Form, canvas: Canvas): Draft {
   const { metadata } = object
   const blank = {
@@ -56,7 +60,7 @@ function bookmarkTable(object: KubeObject, type: TypeName, form: Form, canvas: C
   return { ...table, rows }
 }
 
-/** What a watch has to tell until now, for a client that does not stay but asks again. */
+/** The pending events of a watch, for clients that poll. */
 export function newsOf(
   { watch, form, include }: NonNullable<HttpResponse['watch']>,
   store: Store,

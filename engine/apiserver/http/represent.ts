@@ -1,6 +1,5 @@
 /**
- * An answer in the form that the client asked for. Items of a list do not repeat the list's kind; a table has one row for each object;
- * metadata comes alone where only that was wanted.
+ * Transforms a response into the negotiated format: the plain object, a Table or PartialObjectMetadata.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/response.go
  */
@@ -15,7 +14,6 @@ import type { Resource } from '../resources.ts'
 import type { Form } from './accept.ts'
 import { SCALE } from './scale-columns.ts'
 
-/** What is needed to draw a table. */
 export interface Canvas {
   readonly resource: Resource
   readonly now: Millis
@@ -38,7 +36,7 @@ function partial(body: Answer, form: Form): Draft {
   const apiVersion = metaVersion(form)
   if (!isList(body)) return metadataOnly(body as KubeObject, apiVersion)
   const items = body.items.map((item) => metadataOnly(item, apiVersion))
-  // Go writes a list that was never begun as null.
+  // Go serialises a nil slice as null.
   return { kind: 'PartialObjectMetadataList', apiVersion, metadata: body.metadata, items: items.length ? items : null }
 }
 
@@ -67,16 +65,16 @@ function table(body: Answer, form: Form, { resource, now, include }: Canvas): Dr
   }
 }
 
-/** A Scale has columns of its own, whatever it is the scale of. */
+/** A Scale has its own columns for every resource. */
 const strategyOf = (resource: Canvas['resource'], [first]: readonly KubeObject[]): AnyStrategy =>
   first?.kind === 'Scale' ? SCALE : resource.strategy
 
 const withoutKind = ({ kind: _kind, apiVersion: _version, ...rest }: KubeObject): Draft => rest
 
-/** Objects that the server does not know the type of are written as they are, and their lists always say how they go on. */
+/** Lists of custom resources always include `continue`. */
 const untyped = (list: ObjectList): Draft => ({ ...list, metadata: { continue: '', ...list.metadata } })
 
-/** Types that the server knows are written as Go's structs are: the kind first. */
+/** Built-in types follow Go's struct order, with kind first. */
 const typed = ({ kind, apiVersion, ...rest }: Draft): Draft => ({ kind, apiVersion, ...rest })
 
 function plain(body: Answer, { stored }: Resource): Draft {
@@ -84,10 +82,10 @@ function plain(body: Answer, { stored }: Resource): Draft {
   return typed(isList(body) ? { ...body, items: body.items.map(withoutKind) } : (body as Draft))
 }
 
-/** Go's name of the type that the server holds: `*core.ConfigMapList`. */
+/** The internal Go type, such as `*core.ConfigMapList`. */
 const goTypeOf = ({ stored }: Resource, body: Answer): string => `*${internalName(stored)}${isList(body) ? 'List' : ''}`
 
-/** Metadata of one object was asked for where there are several, or of several where there is one. */
+/** Rejects PartialObjectMetadata for a list and PartialObjectMetadataList for a single object. */
 export function wrongForm(body: Answer, { transform }: Form, resource: Resource): Status | undefined {
   if (isStatus(body) || !transform || transform === 'Table') return undefined
   const wantsList = transform === 'PartialObjectMetadataList'
@@ -96,7 +94,7 @@ export function wrongForm(body: Answer, { transform }: Form, resource: Resource)
   return failure(406, 'NotAcceptable', `you requested ${transform}, but the requested object ${is}`)
 }
 
-/** The body as it goes out. Statuses are never transformed. */
+/** A Status is never transformed. */
 export function represent(body: Answer, form: Form, canvas: Canvas): Draft {
   if (isStatus(body)) return body as unknown as Draft
   if (form.transform === 'Table') return table(body, form, canvas)

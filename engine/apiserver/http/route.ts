@@ -1,6 +1,6 @@
 /**
- * From a path to what it asks about: which resource of which group, where, and which one. The paths of all kinds follow
- * one pattern, so there is one reader for them.
+ * Parses a URL path into RequestInfo (group, version, namespace, resource, name, subresource) and resolves it to a
+ * served resource and verb.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, endpoints/installer.go
  */
@@ -10,7 +10,7 @@ import type { Store } from '../../etcd/store.ts'
 import type { Verb } from '../request.ts'
 import { type Resource, resourceIn, servedIn } from '../resources.ts'
 
-/** What a path says, whether or not it leads anywhere. */
+/** A parsed path. The resource may not exist. */
 export interface Place {
   readonly group: string
   readonly version: string
@@ -20,7 +20,7 @@ export interface Place {
   readonly subresource?: string
   /** What follows the subresource: a proxy's path. */
   readonly rest: readonly string[]
-  /** The old way to watch: `/api/v1/watch/pods`. */
+  /** The deprecated watch prefix: `/api/v1/watch/pods`. */
   readonly watches: boolean
 }
 
@@ -39,7 +39,7 @@ const prefixOf = (path: string): readonly [group: string, rest: readonly string[
 
 const trimmed = (parts: readonly string[]): readonly string[] => (parts.at(-1) === '' ? parts.slice(0, -1) : parts)
 
-/** Resources whose own paths begin like those of what is in a namespace. */
+/** Subresources of a Namespace, whose paths look like those of namespaced resources. */
 const NAMESPACE_DOORS = ['status', 'finalize']
 
 function placeIn(group: string, version: string, parts: readonly string[], watches: boolean): Place {
@@ -79,20 +79,20 @@ export function placeOf(path: string): Place | undefined {
   return placeIn(group, version, watches ? rest.slice(1) : rest, watches)
 }
 
-/** Whether the first word promises more than the path holds; upstream cannot even name what was asked. */
+/** Whether the path ends right after `watch` or `proxy`. Upstream fails to build RequestInfo for it. */
 export const isTruncated = (path: string): boolean => {
   const prefix = prefixOf(path)
   const rest = prefix && trimmed(prefix[1]).slice(1)
   return rest !== undefined && rest.length === 1 && ['watch', 'proxy'].includes(rest[0]!)
 }
 
-/** Of groups that are not built in, what is not there is nowhere. */
+/** Whether the API group is built in. */
 export const hasGroup = (group: string): boolean => allServed().some((one) => one.group === group)
 
-/** Doors whose paths go on. */
+/** Subresources that accept a trailing path. */
 const OPEN_ENDED = ['proxy']
 
-/** Where a path leads; undefined when there is nothing. */
+/** Undefined if the resource or subresource is not served. */
 export function routeOf(place: Place, store: Store): Route | undefined {
   const name = place.group ? `${place.plural}.${place.group}` : place.plural
   const resource = resourceIn(store, name, place.version)
@@ -107,7 +107,7 @@ export function routeOf(place: Place, store: Store): Route | undefined {
   return { ...place, resource, served, subresourceKind }
 }
 
-/** The namespace that a request is in: a Namespace itself is in none. */
+/** The request's namespace. Undefined for a Namespace itself. */
 export const namespaceOfRoute = ({ resource, namespace }: Route): string | undefined =>
   resource.namespaced && namespace ? namespace : undefined
 
@@ -115,9 +115,9 @@ const COLLECTION: Readonly<Record<string, Verb>> = { GET: 'list', POST: 'create'
 const ITEM: Readonly<Record<string, Verb>> = { GET: 'get', PUT: 'update', PATCH: 'patch', DELETE: 'delete' }
 const DOOR: Readonly<Record<string, Verb>> = { ...ITEM, POST: 'create' }
 
-/** What a method means here; undefined when it is not allowed. */
+/** The verb for an HTTP method, or undefined if the method is not allowed. */
 export function verbOf(method: string, route: Route, watch: boolean): Verb | undefined {
-  // What is passed on may ask in ways that resources do not know.
+  // The proxy subresource also forwards HEAD and OPTIONS.
   if (route.subresource === 'proxy' && ['HEAD', 'OPTIONS'].includes(method)) return 'get'
   const verbs = route.subresource !== undefined ? DOOR : route.name === undefined ? COLLECTION : ITEM
   const verb = verbs[method]

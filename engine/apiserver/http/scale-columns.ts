@@ -1,4 +1,8 @@
-/** The columns of a Scale, which has no folder of its own. Upstream: pkg/printers/internalversion/printers.go (printScale) */
+/**
+ * The table columns of a Scale.
+ *
+ * Upstream: pkg/printers/internalversion/printers.go (printScale)
+ */
 import type { AnyStrategy } from '../../api/kind.ts'
 import type { KubeObject } from '../../api/object.ts'
 import { AGE, age, integer, text } from '../../kinds/columns.ts'

@@ -1,9 +1,9 @@
 /**
- * The API server over HTTP, as kubectl and everybody else speaks to it. This door only translates: it reads method, path, query and
- * body into a request, and writes the response in the form that was asked for.
+ * The API server's HTTP handler chain: authentication, impersonation, routing, aggregation and content negotiation. It
+ * translates between HTTP and API requests.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/config.go (the handler chain), endpoints/handlers
- * Left out: OPTIONS and CONNECT, compression, the streams of exec and port-forward.
+ * Left out: OPTIONS and CONNECT, compression. Stream upgrades for exec and port-forward are not handled at this layer.
  */
 
 import { versionWarnings } from '../../api/custom/custom.ts'
@@ -36,13 +36,13 @@ import { represent, wrongForm } from './represent.ts'
 import { hasGroup, isTruncated, namespaceOfRoute, type Place, placeOf, type Route, routeOf, verbOf } from './route.ts'
 import { first, parseUrl, type Query, type Url } from './url.ts'
 
-/** Who is behind a token; undefined if nobody is. */
+/** Resolves a static bearer token to a user. */
 export type Tokens = (token: string) => User | undefined
 
 export interface Door {
   /** The user whom the connection itself identifies. */
   readonly user?: User
-  /** What the client shows of itself, in PEM. */
+  /** The client certificate, in PEM. */
   readonly certificate?: string
   readonly tokens: Tokens
 }
@@ -65,13 +65,12 @@ const retryAfter = (body: unknown): Readonly<Record<string, string>> => {
 const warningHeader = (warnings: readonly string[]): Readonly<Record<string, readonly string[]>> =>
   warnings.length === 0 ? {} : { Warning: warnings.map((text) => `299 - ${JSON.stringify(text)}`) }
 
-/** The body as text: YAML, or protobuf in bytes; undefined for JSON, and for what has no protobuf form. */
+/** Serialises YAML or protobuf. Returns undefined to fall back to JSON. */
 function textIn(mediaType: string, body: Draft): string | undefined {
   if (mediaType === YAML_TYPE) return formatYaml(body as never)
   return mediaType === PROTOBUF_TYPE ? writeProtobuf(body) : undefined
 }
 
-/** In JSON, or in YAML or protobuf where that was asked for. */
 function written(code: number, body: Draft, form: Form, warnings: readonly string[] = []): HttpResponse {
   const text = textIn(form.mediaType, body)
   const type = text === undefined ? JSON_TYPE : form.mediaType
@@ -85,7 +84,7 @@ function written(code: number, body: Draft, form: Form, warnings: readonly strin
 const refused = (status: Status, form: Form = JSON_FORM): HttpResponse =>
   written(status.code ?? 500, status as unknown as Draft, form)
 
-/** Versions of kinds that are on their way out. */
+/** Deprecation warnings by version and kind. */
 const DEPRECATED: Readonly<Record<string, string>> = {
   'v1 Endpoints': 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
   'v1 ComponentStatus': 'v1 ComponentStatus is deprecated in v1.19+',
@@ -110,7 +109,7 @@ function responded(response: Response, route: Route, url: Url, form: Form, at: A
   return response.watch ? { ...http, body: undefined, watch: { watch: response.watch, form, include } } : http
 }
 
-/** A container's log is no object, nor is what a server behind a proxy says: it goes out as it is. */
+/** Container logs and proxied responses are passed through unchanged. */
 const rawText = ({ code, headers, body }: Response): HttpResponse => ({
   code,
   headers: { ...NO_CACHE, 'Content-Type': 'text/plain', ...headers },
@@ -142,7 +141,7 @@ const VERBS: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 }
 
-/** What a request comes down to for those who judge it. */
+/** The authorization attributes of a request. */
 function askedAt(user: User, method: string, place: Place): Attributes {
   const asksForAll = method === 'GET' && place.name === undefined
   return {
@@ -156,7 +155,7 @@ function askedAt(user: User, method: string, place: Place): Attributes {
   }
 }
 
-/** Whether there is something at a place is told only to those who may ask. */
+/** Returns `answer` only to authorized users, so that a 404 does not leak information. */
 function nowhere(server: ApiServer, user: User, method: string, place: Place, answer: HttpResponse): HttpResponse {
   const asked = askedAt(user, method, place)
   return isAllowed(server.store, asked) ? answer : refused(refusal(asked))
@@ -164,7 +163,7 @@ function nowhere(server: ApiServer, user: User, method: string, place: Place, an
 
 const isStored = ({ served }: Route): boolean => served.verbs.some((verb) => verb !== 'create')
 
-/** Custom resources say of a door that they do not have that the object is not there. */
+/** For an unknown subresource, a custom resource reports the object as not found. */
 function noDoor({ store }: ApiServer, { subresource, ...place }: Place): HttpResponse {
   const route = subresource === undefined ? undefined : routeOf({ ...place, rest: [] }, store)
   return route ? refused(notFound(route.resource, place.name ?? '')) : plainResponse(pageNotFound())
@@ -208,10 +207,10 @@ const unreadable = (): HttpResponse => ({
   body: '400 Bad Request',
 })
 
-/** Streams and logs are not counted as work in progress, and pass by the flow control. */
+/** Long-running requests bypass API Priority and Fairness. */
 const LONG_RUNNING = ['attach', 'exec', 'log', 'portforward', 'proxy']
 
-/** Which flow a request belonged to, by the uids of its schema and level. */
+/** API Priority and Fairness response headers. */
 const flowHeaders = (at: AtServer): Readonly<Record<string, string>> => ({
   'X-Kubernetes-Pf-Flowschema-Uid': randomUid(at.draw, 'flow schema'),
   'X-Kubernetes-Pf-Prioritylevel-Uid': randomUid(at.draw, 'priority level'),
@@ -224,7 +223,6 @@ const withHeaders = ([server, response]: Served, headers: Readonly<Record<string
 
 const DURATION = /^([+-]?(\d+(\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h))+$|^0$/
 
-/** What is found before anyone asks who is asking. */
 function early(url: Url): HttpResponse | undefined {
   const timeout = first(url.query, 'timeout')
   if (timeout === undefined || timeout === '' || DURATION.test(timeout)) return undefined
@@ -232,14 +230,14 @@ function early(url: Url): HttpResponse | undefined {
   return refused(badRequest(problem))
 }
 
-/** In a group that is served, even what is not there is answered in the API's own form. */
+/** Within a built-in group, a 404 is a Status instead of plain text. */
 const nothingAt = (path: string): HttpResponse => {
   const [, root, group = ''] = path.split('/')
   const known = root === 'api' || (root === 'apis' && group !== '' && hasGroup(group))
   return known ? refused(noSuchResource()) : plainResponse(pageNotFound())
 }
 
-/** What is no resource is guarded too, by its path. */
+/** Authorizes a non-resource URL. */
 function pathRefusal(server: ApiServer, user: User, method: string, path: string): Status | undefined {
   const verb = method.toLowerCase()
   const asked = { user, verb, group: '', resource: '', subresource: '', namespace: '', name: '', path }
@@ -255,7 +253,7 @@ function beside(server: ApiServer, http: HttpRequest, url: Url, user: User, at: 
   return answer ? inForm(answer, accept, url.path) : nothingAt(url.path)
 }
 
-/** What tells of APIs is an object too, and comes as YAML to those who ask for it. */
+/** Discovery documents can be served as YAML. */
 function inForm(answer: PlainAnswer, accept: string | undefined, path: string): HttpResponse {
   const { code, body } = answer
   const form = negotiate(accept, 'get', false)
@@ -268,7 +266,7 @@ const TEXT = 'text/plain; charset=utf-8'
 
 const UNAVAILABLE: BehindAnswer = { code: 503, body: 'service unavailable\n' }
 
-/** What somebody else answers for is passed on to him, if one may ask for it. */
+/** Proxies a request to an aggregated API server. */
 function passOn(server: ApiServer, http: HttpRequest, url: Url, api: APIService, user: User, at: AtServer) {
   const place = placeOf(url.path)
   const refusalOfPath = place ? undefined : pathRefusal(server, user, http.method, url.path)
@@ -287,7 +285,7 @@ function serveAs(server: ApiServer, http: HttpRequest, url: Url, user: User, at:
   return LONG_RUNNING.includes(place.subresource ?? '') ? served : withHeaders(served, flowHeaders(at))
 }
 
-/** Answers one request. Who asks is found out from the door and the headers. */
+/** Serves one HTTP request. The user is authenticated from the connection and the headers. */
 export function serveHttp(server: ApiServer, http: HttpRequest, door: Door, outside: AtServer): Served {
   const at = { ...outside, tokens: door.tokens }
   const url = parseUrl(http.path)

@@ -13,13 +13,13 @@ export type Query = ReadonlyMap<string, readonly string[]>
 
 const ESCAPE = /%([0-9A-Fa-f]{2})/g
 
-/** Undefined if a percent sign is followed by something else than two digits. */
+/** Undefined if a percent sign is not followed by two hex digits. */
 export function unescaped(text: string): string | undefined {
   if (/%(?![0-9A-Fa-f]{2})/.test(text)) return undefined
   return text.includes('%') ? decodedBytes(text) : text
 }
 
-/** Bytes that are no text stay as they were written. */
+/** Invalid UTF-8 is decoded byte by byte. */
 function decodedBytes(text: string): string {
   try {
     return decodeURIComponent(text)

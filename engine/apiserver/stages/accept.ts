@@ -1,11 +1,11 @@
-/** Makes an object of what the cluster's own code sent, which is trusted to fit its type. */
+/** Turns the body of a trusted request into an object without type checking. */
 import { complete } from '../../api/complete.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import type { Stage } from '../exchange.ts'
 import { apiVersionOf } from '../resources.ts'
 import { storedObject } from './find.ts'
 
-/** Its kind, and what is empty, may be left to the door. What is stored is complete: a PUT is read before anyone looks it up. */
+/** Fills in the kind and zero values. A PUT is decoded before lookup, so the stored object is fetched here. */
 export const accept: Stage = (exchange) => {
   const { request, served } = exchange
   const body = (exchange.body ?? request.body ?? {}) as Draft

@@ -1,6 +1,5 @@
 /**
- * Admission: after the request is understood and before it is looked at, plugins may change the object or refuse it. Which plugins
- * there are and in which order is a table.
+ * The mutating and validating admission stages, which run the plugins that handle a request.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission, pkg/kubeapiserver/options/plugins.go
  */
@@ -24,7 +23,7 @@ function operationOf({ request, old }: Exchange): AdmissionOperation {
 const saying = (half: Half, plugins: readonly Admission[]): readonly Stage[] =>
   plugins.flatMap((plugin) => plugin[half] ?? [])
 
-/** What plugins have to say about a resource itself, by operation. */
+/** The plugin stages for a main resource, by operation. */
 const aboutResource = remembered(({ name }: Resource) => {
   const about = (operation: AdmissionOperation) => {
     const concerned = PLUGINS.filter(
@@ -38,7 +37,6 @@ const aboutResource = remembered(({ name }: Resource) => {
   return { create: about('create'), update: about('update'), delete: about('delete'), connect: about('connect') }
 })
 
-/** Few look at subresources. */
 const LOOKING_DEEPER = PLUGINS.filter(({ subresources }) => subresources)
 
 const aboutSubresource = (half: Half, operation: AdmissionOperation, { request, resource }: Exchange) =>
@@ -66,7 +64,7 @@ function through(half: Half, exchange: Exchange, server: ApiServer, at: AtServer
   return admitted
 }
 
-/** What kubelets write is looked at first, but for those of the cluster itself. Users have the last word on what is changed. */
+/** Runs NodeRestriction for untrusted requests, then the built-in mutating plugins, then dynamic admission. */
 export const admit: Stage = (exchange, server, at) => {
   const permitted = exchange.request.trusted ? exchange : restrictNode(exchange, server, at)
   const admitted = isStatus(permitted) ? permitted : through('mutate', permitted, server, at)
@@ -74,5 +72,4 @@ export const admit: Stage = (exchange, server, at) => {
   return change(admitted, (given) => through('mutate', given, server, at), at)
 }
 
-/** The second round only looks. */
 export const admitValidating: Stage = (exchange, server, at) => through('validate', exchange, server, at)

@@ -1,4 +1,8 @@
-/** What the client gets back. Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/response.go */
+/**
+ * Stages that build the response.
+ *
+ * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/response.go
+ */
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import { type Exchange, isDryRun, objectOf, type Stage } from '../exchange.ts'
@@ -11,7 +15,7 @@ export const answerObject: Stage = (exchange) => ({
   response: { code: 200, body: exchange.object ?? exchange.old! },
 })
 
-/** Kinds whose deletion answers with what was deleted. The others say that it succeeded. */
+/** Resources whose delete returns the object instead of a success Status. */
 const RETURNED: ReadonlySet<ResourceName> = new Set([
   'pods',
   'services',
@@ -38,7 +42,7 @@ function gone({ resource, old }: Exchange): Status {
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details }
 }
 
-/** It carries the version of its deletion. */
+/** A deleted object carries the resourceVersion of its deletion. */
 const asDeleted = (exchange: Exchange): KubeObject =>
   isDryRun(exchange) ? exchange.old! : withMetadata(exchange.old!, { resourceVersion: String(exchange.store.revision) })
 

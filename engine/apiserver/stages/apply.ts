@@ -1,5 +1,5 @@
 /**
- * Carries out a server-side apply: checks what is applied against its type, merges it with what is there, and settles who owns what.
+ * Server-side apply: type-checks the configuration, merges it into the live object and updates managedFields.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go (applyPatcher),
  * apimachinery/pkg/util/managedfields/internal/{structuredmerge,lastapplied*,skipnonapplied}.go
@@ -26,7 +26,7 @@ const metadataOf = (draft: Draft): Metadata => (draft.metadata ?? {}) as Metadat
 
 const text = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-/** `apps/v1, Kind=Deployment`; the core's group is empty. */
+/** Formats a GroupVersionKind: `apps/v1, Kind=Deployment`. */
 export function kindText(apiVersion: string, kind: string): string {
   return `${apiVersion.includes('/') || apiVersion === '' ? apiVersion || '/' : `/${apiVersion}`}, Kind=${kind}`
 }
@@ -46,7 +46,7 @@ function wrongConfiguration(exchange: Exchange, config: Draft): Status | undefin
   return unforeseen(`failed to create typed patch object (${where}): ${mistake}`)
 }
 
-/** Everything that was there before anyone applied belongs to one manager of this name. */
+/** This manager owns the existing fields of an object that has no managedFields. */
 const BEFORE_FIRST_APPLY = 'before-first-apply'
 
 function entriesOf(exchange: Exchange, configuration: Configuration, time: string): Entries {
@@ -65,7 +65,7 @@ const KUBECTL = 'kubectl'
 
 const lastApplied = (old: KubeObject | undefined): string | undefined => old?.metadata.annotations?.[LAST_APPLIED]
 
-/** What client-side apply last wrote and nobody has changed since: kubectl may take it over. */
+/** Fields that are unchanged since the last client-side apply. kubectl may take them over without a conflict. */
 function takenOver({ old, request }: Exchange, { shape, ownedShape }: Configuration): FieldSet {
   const annotation = lastApplied(old)
   if (request.options?.fieldManager !== KUBECTL || annotation === undefined) return undefined
@@ -94,7 +94,7 @@ function inKeyOrder(value: unknown): unknown {
   )
 }
 
-/** Keeps the annotation of client-side apply in step, for as long as it is there. */
+/** Updates the last-applied-configuration annotation, if it exists. */
 function withAnnotation(exchange: Exchange, value: KubeObject, config: Draft): KubeObject {
   if (exchange.request.options?.fieldManager !== KUBECTL || lastApplied(value) === undefined) return value
   const annotation = `${JSON.stringify(inKeyOrder(config))}\n`
@@ -126,7 +126,6 @@ function applied(exchange: Exchange, config: Draft, time: string): Applied | Sta
   return applyConfiguration(entries, who, configuration, time, { force: request.options?.force ?? false, allowed })
 }
 
-/** What is not there cannot have the uid that was asked for. */
 const uidMismatch = ({ resource, request }: Exchange, uid: string): Status =>
   conflict(
     resource,
@@ -134,7 +133,7 @@ const uidMismatch = ({ resource, request }: Exchange, uid: string): Status =>
     `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`,
   )
 
-/** Keys that come twice: refused, told, or passed over. */
+/** Handles duplicate keys according to fieldValidation. */
 function repeated({ request }: Exchange): Status | readonly string[] {
   const { mistakes = [], options } = request
   if (options?.fieldValidation !== 'Strict') return options?.fieldValidation === 'Ignore' ? [] : mistakes
@@ -143,7 +142,7 @@ function repeated({ request }: Exchange): Status | readonly string[] {
   return badRequest([heading, ...mistakes].join('\n  '))
 }
 
-/** Leaves the merged object to be decoded, and who owns what in `owners`. */
+/** Leaves the merged object in `body` for decoding, and the managedFields in `owners`. */
 export const apply: Stage = (exchange, _server, at) => {
   const config = (exchange.request.body ?? {}) as Draft
   const mistakes = wrongKind(exchange, config) ?? repeated(exchange)

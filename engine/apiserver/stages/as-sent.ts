@@ -1,6 +1,6 @@
 /**
- * Objects hold no empty lists and maps, as the store would not give them back. Yet whoever sent one and is refused reads it in the
- * refusal: `[]` or `{}`, where nothing was sent `null`. So what is refused is looked at once more, with what was sent empty.
+ * Decoded objects drop empty lists and maps, but validation errors must show `[]` or `{}` if the client sent them. An
+ * invalid object is therefore validated again with those values restored.
  *
  * Upstream: encoding/json/encode.go
  */
@@ -12,7 +12,7 @@ import { isNotEmpty } from '../../api/written-fields.ts'
 import { parseJson } from '../../std/json.ts'
 import { type Exchange, objectOf } from '../exchange.ts'
 
-/** These are written without what is empty, also in refusals. */
+/** These types omit empty values even in errors. */
 const isPlainlyWritten = (type: TypeName): boolean => type.startsWith('meta.v1.') && type !== 'meta.v1.ObjectMeta'
 
 const isCollection = (is: FieldType): boolean => 'list' in is || 'map' in is
@@ -46,7 +46,7 @@ function bodyOf({ body, request }: Exchange): unknown {
 const isSameFault = (one: Problem, other: Problem | undefined): boolean =>
   one.field === other?.field && one.type === other.type
 
-/** What `look` has against the object, in words about what was sent. */
+/** Validates the object and reports values as the client sent them. */
 export function lookAsSent<T extends KubeObject>(
   exchange: Exchange,
   look: (object: T) => readonly Problem[],

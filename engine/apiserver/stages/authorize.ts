@@ -1,6 +1,6 @@
 /**
- * May this user do this? People are always judged by the rules. The cluster's own parts may do what they do, until somebody looks at
- * the roles of the cluster, and so could change them; a kubelet's rights are no objects, and nobody can take them away.
+ * The authorization stage. Trusted components skip it until the RBAC objects are first accessed and so could have been
+ * changed. Built-in kubelets always skip it.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authorization.go
  */

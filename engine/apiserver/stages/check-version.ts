@@ -1,6 +1,6 @@
 /**
- * Optimistic concurrency: who writes says which version it has seen, and is refused if somebody else was faster. Most kinds let a PUT
- * go without; the others must say.
+ * Optimistic concurrency control: an update with a stale resourceVersion conflicts. Most kinds also allow unconditional
+ * updates.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (Update)
  */
@@ -16,13 +16,13 @@ const VERSION = /^\d+$/
 
 const malformed = (version: string): string => `strconv.ParseUint: parsing "${version}": invalid syntax`
 
-/** Names the resource where other refusals name the kind. */
+/** Upstream names the resource here, not the kind. */
 const mustBeSaid = ({ resource, request }: Exchange): Status =>
   invalid({ group: resource.group, kind: resource.plural }, request.name ?? '', [
     invalidField('metadata.resourceVersion', 0, 'must be specified for an update'),
   ])
 
-/** A PUT with another uid means another object, also where there is none. */
+/** The uid in a PUT is a precondition, even if the object does not exist. */
 export const checkUid: Stage = (exchange) => {
   const { old, request } = exchange
   const { uid } = objectOf(exchange).metadata

@@ -1,5 +1,6 @@
 /**
- * Makes an object of what a person sent, who may send anything, and is told what of it the type does not know.
+ * Decodes an external client's body or patch result, and reports unknown and duplicate fields according to
+ * fieldValidation.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch}.go, pkg/runtime/serializer
  */
@@ -21,7 +22,7 @@ import { ownersOnce } from './owners-once.ts'
 
 const validationOf = ({ request }: Exchange): FieldValidation => request.options?.fieldValidation ?? 'Warn'
 
-/** What strict decoding found: refused, told, or passed over. */
+/** Rejects, warns about or ignores strict decoding errors. */
 function withMistakes(exchange: Exchange, object: Draft, mistakes: readonly string[]): Exchange | Status {
   const validation = validationOf(exchange)
   if (validation === 'Strict' && mistakes.length > 0) return badRequest(strictMessage(exchange, mistakes))
@@ -31,7 +32,7 @@ function withMistakes(exchange: Exchange, object: Draft, mistakes: readonly stri
 
 const YAML_LINE = /^line \d+: /
 
-/** Keys that come twice in YAML are told under a heading of their own. */
+/** Duplicate YAML keys get their own heading. */
 function strictMessage({ served }: Exchange, mistakes: readonly string[]): string {
   const said = mistakes.map((mistake) => (YAML_LINE.test(mistake) ? `yaml: unmarshal errors:\n  ${mistake}` : mistake))
   const cannot = `${served.kind} in version "${served.version}" cannot be handled as a ${served.kind}`
@@ -49,7 +50,7 @@ function sent(exchange: Exchange): Exchange | Status {
 
 const GO_KINDS: Readonly<Record<string, string>> = { array: 'slice', object: 'map', number: 'int64' }
 
-/** Strategic patches are read by other code, which says the same in other words. */
+/** Upstream decodes strategic patches with the unstructured converter, whose messages differ. */
 function conversionText(error: string): string {
   if (error.startsWith('illegal base64')) return `error decoding from json: ${error}`
   const found = /^json: cannot unmarshal (\w+)(?: (\S+))? into .* of type (\S+)$/.exec(error)
@@ -59,12 +60,12 @@ function conversionText(error: string): string {
   if (type.startsWith('[]')) return `cannot restore slice from ${kind}`
   if (type.startsWith('map[')) return `cannot restore map from ${kind}`
   if (number.includes('.')) return `cannot convert float64 to ${type}`
-  // Go would make a letter of a number, so it says that JSON does not.
+  // Go could convert an integer to a rune, so the converter rejects this case explicitly.
   if (word === 'number' && type === 'string') return 'cannot convert int64 to string'
   return type.includes('.') ? `cannot restore struct from: ${kind}` : `unrecognized type: ${type}`
 }
 
-/** What is applied has been merged by then, and only cannot be kept. */
+/** The error for an applied object that was merged but cannot be converted to its type. */
 function notKept({ metadata }: KubeObject, kind: string, error: string): Status {
   const where = `${metadata.namespace ?? ''}/${metadata.name}; ${kind}`
   return unforeseen(
@@ -82,7 +83,7 @@ function wrongPatch({ request, served }: Exchange, body: Draft, error: string): 
   return invalid({ group: '', kind: '' }, '', [invalidField('patch', value, text)])
 }
 
-/** No patch makes another kind of an object. Strategic ones are not even told so. */
+/** A patch cannot change the kind. A strategic patch ignores the attempt. */
 const changeOfKind = ({ request, served }: Exchange, body: Draft): string | undefined =>
   request.patchType === 'strategic' || served.custom ? undefined : kindChange(body, served)
 
@@ -92,7 +93,7 @@ function ofOwnKind(body: Draft, served: Exchange['served']): Draft {
   return (body.kind === kind && body.apiVersion === apiVersion) || served.custom ? body : { ...body, apiVersion, kind }
 }
 
-/** In a patch the mistake is the patch's, and what it would have made is shown whole. */
+/** Errors are attributed to the patch and show the whole patched object. */
 function patched(exchange: Exchange, draft: Draft): Exchange | Status {
   const change = changeOfKind(exchange, draft)
   if (change !== undefined) return wrongPatch(exchange, draft, change)
@@ -108,7 +109,7 @@ function patched(exchange: Exchange, draft: Draft): Exchange | Status {
   return warned({ ...exchange, object: object as unknown as KubeObject }, told)
 }
 
-/** Only objects that are not built in get as far as this under another name. */
+/** Only custom resources get this far with the wrong kind. */
 function ofRightKind(exchange: Exchange): Exchange | Status {
   const { kind, metadata } = exchange.object!
   const { group, kind: expected } = exchange.served

@@ -1,5 +1,5 @@
 /**
- * Deletes everything that a list finds, one after another, and answers with the list.
+ * deletecollection: deletes each listed object in turn and responds with the list.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go (DeleteCollection)
  */

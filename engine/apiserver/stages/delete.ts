@@ -1,6 +1,6 @@
 /**
- * Deletion is a wish before it is a fact: an object with finalizers, or one that may take its time to end, is only marked, and goes
- * when the last one who holds it lets go. How its dependents fare is asked of the garbage collector by two finalizers.
+ * Deletion. An object with finalizers or a grace period gets a deletionTimestamp and is removed later. The propagation
+ * policy is passed to the garbage collector as the `orphan` or `foregroundDeletion` finalizer.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/{rest/delete.go,generic/registry/store.go}
  */
@@ -18,7 +18,7 @@ import { removed } from './persist.ts'
 const ORPHAN = 'orphan'
 const FOREGROUND = 'foregroundDeletion'
 
-/** The words name the kind where other refusals name the resource. */
+/** Upstream names the kind in these errors, not the resource. */
 export const checkPreconditions: Stage = (exchange) => {
   const { uid, resourceVersion } = exchange.request.options?.preconditions ?? {}
   const { resource, request } = exchange
@@ -39,13 +39,15 @@ const otherVersion = (asked: string, found: string): string =>
   `the ResourceVersion in the precondition (${asked}) does not match the ResourceVersion in record (${found}). ` +
   'The object might have been modified'
 
-/** What their controllers made outlives them unless somebody says otherwise. The cluster's own parts always do. */
+/** These orphan their dependents by default, except in requests from built-in components. */
 const LEAVING_PODS: readonly ResourceName[] = ['replicationcontrollers', 'jobs.batch']
 
 const usualWish = ({ request, resource }: Exchange): string | undefined =>
   !request.trusted && LEAVING_PODS.includes(resource.name) ? ORPHAN : undefined
 
-/** What becomes of the dependents: as the request says, else as the object's own finalizers say, else as is usual. */
+/**
+ * The request's propagationPolicy takes precedence over existing finalizers, which take precedence over the default.
+ */
 function wishFor(finalizers: readonly string[], exchange: Exchange): string | undefined {
   switch (exchange.request.options?.propagationPolicy) {
     case 'Orphan':
@@ -71,7 +73,6 @@ function withWish(object: KubeObject, exchange: Exchange): KubeObject {
 const countedUp = (generation: number | undefined): { readonly generation?: number } =>
   generation ? { generation: generation + 1 } : {}
 
-/** Marked for deletion, to be gone after `grace` seconds. */
 const marked = (object: KubeObject, grace: number, now: number): KubeObject =>
   withMetadata(object, {
     deletionTimestamp: timestamp(now + seconds(grace)),
@@ -79,7 +80,7 @@ const marked = (object: KubeObject, grace: number, now: number): KubeObject =>
     ...countedUp(object.metadata.generation),
   })
 
-/** The time it was marked at, moved to the new period, but not into the past: a period that is over already becomes a second. */
+/** Shortens the grace period. If the new deadline has passed, the period becomes at most one second. */
 function shortened(object: KubeObject, grace: number, now: number): KubeObject {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = object.metadata
   const ends = (instantOf(deletionTimestamp!) ?? 0) - seconds(deletionGracePeriodSeconds - grace)
@@ -91,14 +92,14 @@ function shortened(object: KubeObject, grace: number, now: number): KubeObject {
 
 type Namespace = KubeObject & { readonly spec?: { readonly finalizers?: readonly string[] } }
 
-/** A namespace is emptied before it goes: it is marked, and shows that it is ending. */
+/** A Namespace becomes Terminating and stays until its spec.finalizers are removed. */
 function namespaceVerdict(namespace: Namespace, now: number): Verdict {
   if (namespace.metadata.deletionTimestamp) return (namespace.spec?.finalizers?.length ?? 0) > 0 ? 'wait' : 'now'
   const ending = { ...namespace, status: { phase: 'Terminating' } }
   return { marked: withMetadata(ending, { deletionTimestamp: timestamp(now) }), grace: Number.MAX_SAFE_INTEGER }
 }
 
-/** `now`: nothing is in the way. `wait`: it ends by itself and nothing more is to be done. Else what it becomes first. */
+/** 'now' deletes immediately and 'wait' leaves a pending deletion alone. Otherwise the object is marked first. */
 type Verdict = 'now' | 'wait' | { readonly marked: KubeObject; readonly grace: number }
 
 const positive = (grace: number): number => (grace < 0 ? 1 : grace)
@@ -134,7 +135,7 @@ function rewritten(exchange: Exchange, object: KubeObject): Exchange {
 
 const isHeld = ({ metadata }: KubeObject): boolean => (metadata.finalizers ?? []).length > 0
 
-/** The object goes, or is marked; `object` stays set as long as it is there. */
+/** Removes or marks the object. `object` stays set if it still exists. */
 export const remove: Stage = (exchange, _server, at) => {
   const old = exchange.old!
   const verdict = gracefully(exchange, old, at.now)

@@ -8,7 +8,7 @@ import '../../parts/index.ts'
 
 const ADMIN = { name: 'admin', groups: ['system:masters'] }
 
-/** A client that always asks within the same second. */
+/** A client whose requests all happen in the same second. */
 function client(): (request: Partial<Request> & Pick<Request, 'verb'>) => Response {
   let server = newApiServer()
   return (request) => {

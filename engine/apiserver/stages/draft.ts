@@ -1,9 +1,8 @@
 /**
- * A ReplicaSet makes all its Pods of one body, and leaves their names to the server. What becomes of such a body, until the single Pod gets
- * its name, comes out as it did for the last one: as long as the same client sends it, within the second in which its fields were written,
- * and while nothing has changed of what was looked at in the store.
+ * Caches decoding, defaulting and mutating admission for a body that is sent repeatedly, as a ReplicaSet does for its
+ * Pods. An entry is valid for the same client and second, while the collections it read are unchanged.
  *
- * Upstream: nothing; there every object is read anew
+ * Upstream: none
  */
 
 import type { Draft, KubeObject } from '../../api/object.ts'

@@ -1,10 +1,14 @@
-/** Fills in what was left out, as the kind says. Upstream: pkg/apis/<group>/v1/defaults.go */
+/**
+ * The defaulting stage.
+ *
+ * Upstream: pkg/apis/<group>/v1/defaults.go
+ */
 import { rememberStored } from '../../api/filling.ts'
 import { type Exchange, objectOf, type Stage } from '../exchange.ts'
 
 type WithSpec = { readonly spec?: object }
 
-/** Most updates leave what is wanted as it is stored. */
+/** Marks an unchanged spec as already defaulted. */
 function rememberSpec({ object, old }: Exchange): void {
   const { spec } = object as WithSpec
   if (spec && spec === (old as WithSpec | undefined)?.spec) rememberStored(spec)

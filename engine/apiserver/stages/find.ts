@@ -1,4 +1,4 @@
-/** Looks up what the request names. Reading what is not there ends here; a write may have its own opinion. */
+/** Stages that load the stored object for a request. */
 import type { KubeObject } from '../../api/object.ts'
 import { pathSegment } from '../../api/path-segment.ts'
 import { isStatus, type Status } from '../../api/status.ts'
@@ -9,7 +9,7 @@ import { asAnswered } from '../in-few-words.ts'
 import { badRequest, notFound } from '../refusals.ts'
 import { storedName } from '../resources.ts'
 
-/** A name that could not be part of a key was never stored. */
+/** Rejects names that are not valid path segments. */
 function unstorable({ request }: Exchange): Status | undefined {
   const [problem] = request.trusted || request.name === undefined ? [] : pathSegment(request.name)
   return problem === undefined ? undefined : badRequest(`Name parameter invalid: ${goQuote(request.name!)}: ${problem}`)
@@ -26,7 +26,6 @@ export const lookUp: Stage = (exchange) => {
   return old ? { ...exchange, old: asAnswered(exchange, old) } : exchange
 }
 
-/** What was looked up must be there. */
 export const mustExist: Stage = (exchange) =>
   exchange.old ? exchange : notFound(exchange.resource, exchange.request.name ?? '')
 
@@ -35,7 +34,7 @@ export const find: Stage = (exchange, server, at) => {
   return isStatus(found) ? found : mustExist(found, server, at)
 }
 
-/** A PUT of something that is not there creates it for some kinds; for the others it is not found. */
+/** Only some kinds allow a PUT to create the object (AllowCreateOnUpdate). */
 export const mayCreate: Stage = (exchange) =>
   exchange.old || exchange.resource.strategy.createsOnUpdate
     ? exchange

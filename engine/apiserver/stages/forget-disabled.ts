@@ -1,6 +1,5 @@
 /**
- * Fields of features that are off are read and then forgotten, as if nobody had said anything there. So are empty lists, once it is known
- * who sent them.
+ * Drops the fields of disabled feature gates. It also drops empty lists, after field management has recorded them.
  *
  * Upstream: pkg/registry/<group>/<kind>/strategy.go (dropDisabledFields)
  */

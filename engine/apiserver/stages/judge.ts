@@ -1,5 +1,5 @@
 /**
- * Judges a request by the rules.
+ * Runs the authorizer for a request and builds the Forbidden error.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authorization.go
  */
@@ -14,7 +14,7 @@ import type { Request } from '../request.ts'
 
 const NAMED = /^metadata\.name==?([^,=]+)$/
 
-/** A list of one name is a question about that name. */
+/** A list with a metadata.name field selector is authorized for that name. */
 const nameAsked = ({ name, options }: Request): string =>
   name ?? (options?.fieldSelector && NAMED.exec(options.fieldSelector)?.[1]) ?? ''
 

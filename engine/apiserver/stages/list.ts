@@ -1,6 +1,6 @@
 /**
- * Lists what is there, whole or in pages, as of now or as of a version that somebody remembers. An old version is rebuilt from the
- * history by undoing what came after; beyond the history the answer is 410, and the client begins again.
+ * The list verb, with pagination and resourceVersion semantics. An older revision is rebuilt from the change log; a
+ * compacted one gives 410 Gone.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/{etcd3/store.go,cacher}, apis/meta/internalversion/validation
  */
@@ -47,7 +47,7 @@ const VERSION = /^\d+$/
 export const versionMistake = (version: string): string =>
   `resourceVersion: Invalid value: "${version}": strconv.ParseUint: parsing "${version}": invalid syntax`
 
-/** Who asks for an object as of a version gets it as it is now, if that version has been. */
+/** A get returns the current object for any resourceVersion that is not in the future. */
 export const checkVersionAsked: Stage = (exchange) => {
   const version = exchange.request.options?.resourceVersion ?? ''
   if (version === '') return exchange
@@ -63,11 +63,10 @@ export const checkListOptions: Stage = (exchange) => {
   return unreadableSelector(options) ?? invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', problems)
 }
 
-/** Where a list begins, and in which store. */
+/** The store snapshot and the first key of a list. */
 interface Start {
   readonly store: Store
   readonly from?: string
-  /** At most so many; all when absent. */
   readonly limit?: number
 }
 
@@ -118,7 +117,7 @@ interface Found {
   readonly metadata: ObjectList['metadata']
 }
 
-/** How many there are from a key on; only known when nothing was selected away. */
+/** The remainingItemCount, which is reported only without selectors. */
 function countFrom(exchange: Exchange, store: Store, from: string): number {
   const { namespace } = exchange.request
   const name = storedName(exchange.resource.name)
@@ -142,7 +141,7 @@ function found(exchange: Exchange, { store, from, limit }: Start, selection: Sel
   return { objects: page.objects, metadata: { resourceVersion, continue: token, ...remaining } }
 }
 
-/** Who selects one name of one place looks there, and nowhere else. */
+/** A selector for a single name is served as a get, so there is no continue token. */
 const namesOne = ({ request, resource }: Exchange, { fields }: Selection): boolean =>
   resource.namespaced === (request.namespace !== undefined) &&
   fields.some(({ field, equal }) => field === 'metadata.name' && equal)
@@ -150,7 +149,6 @@ const namesOne = ({ request, resource }: Exchange, { fields }: Selection): boole
 const isNamed = ({ request }: Exchange, { metadata }: KubeObject): boolean =>
   request.name === undefined || metadata.name === request.name
 
-/** Lists, and leaves the list as the response. */
 export const list: Stage = (exchange) => {
   const options = exchange.request.options ?? {}
   const selection = selectionOf(options, exchange.resource)

@@ -1,6 +1,6 @@
 /**
- * Whoever updates an object is told more than once what is wrong with its metadata: the server looks at it, and the kind looks again,
- * at the whole, at the change or at both, before or after it looks at the rest.
+ * Reproduces upstream's repeated metadata errors on update. The generic handler validates metadata, then each kind
+ * validates it again in its own order: the whole metadata, the change, and the rest of the object.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/update.go, pkg/apis/<group>/validation (Validate…Update)
  */
@@ -45,13 +45,13 @@ const ORDERS: ReadonlyMap<string, readonly Look[]> = new Map(
   OTHERS.flatMap(([order, resources]) => resources.split(/\s+/).map((resource) => [resource, order] as const)),
 )
 
-/** Through any door but the main one only the change is looked at, and of a CronJob nothing. */
+/** Subresource updates validate only the metadata change, and for CronJobs not even that. */
 function orderFor(resource: ResourceName, subresource: string | undefined): readonly Look[] {
   if (subresource) return resource === 'cronjobs.batch' ? ['rest'] : USUAL
   return ORDERS.get(resource) ?? USUAL
 }
 
-/** `rest` is what the kind has against all but the metadata. */
+/** `rest` holds the kind's errors outside metadata. */
 export function updateProblems(
   { resource, request }: Exchange,
   { metadata }: KubeObject,

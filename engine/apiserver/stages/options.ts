@@ -1,5 +1,5 @@
 /**
- * Looks at the options of a write: what a request may say beside its object.
+ * Validates CreateOptions, UpdateOptions and PatchOptions.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go
  */

@@ -1,6 +1,6 @@
 /**
- * Writes down who owns which fields after this write. It comes before admission and before the kind's own preparation, so what the
- * server itself adds belongs to nobody.
+ * The field manager stage updates managedFields. It runs before admission and the strategy, so fields that the server
+ * adds have no owner.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/managedfieldsupdater.go
  */
@@ -26,16 +26,16 @@ const SPEC: FieldSet = { 'f:spec': LEAF }
 const ALL_BUT_METADATA: FieldSet = { 'f:spec': LEAF, 'f:status': LEAF }
 const ALL_BUT_STATUS: FieldSet = { 'f:metadata': LEAF, 'f:spec': LEAF }
 
-/** The parts that a door does not write, whatever is said there. */
+/** The reset fields: paths that a write to this resource or subresource cannot change. */
 export const ignoredFields = (resource: Resource, subresource: string | undefined): FieldSet => {
   if (!resource.hasStatus) return undefined
   const { stored, strategy } = resource
   if (subresource === 'status') return stored.custom || strategy.statusAlone ? ALL_BUT_STATUS : SPEC
-  // Nobody owns what a request for a certificate asks.
+  // A CertificateSigningRequest's spec has no owner.
   return subresource ? undefined : resource.group === 'certificates.k8s.io' ? ALL_BUT_METADATA : STATUS
 }
 
-/** `kubectl/v1.36 (linux/amd64)` is called `kubectl`. */
+/** The manager defaults to the User-Agent prefix: `kubectl` for `kubectl/v1.36 (linux/amd64)`. */
 export const managerOf = ({ options, userAgent }: Request): string =>
   options?.fieldManager || programIn(userAgent ?? '')
 
@@ -44,8 +44,7 @@ const programIn = rememberedByText((userAgent) => userAgent.split('/', 1)[0]!.sl
 const NO_ENTRIES: readonly ManagedFieldsEntry[] = []
 
 /**
- * Clients that do not understand these entries leave them out, which changes nothing; one empty entry forgets all of
- * them; and whoever sends some means them.
+ * Omitted managedFields keep the stored ones, a single empty entry resets them, and well-formed entries replace them.
  */
 function entriesBefore({ old, object, request }: Exchange): readonly ManagedFieldsEntry[] {
   const known = old?.metadata.managedFields ?? NO_ENTRIES
@@ -69,11 +68,11 @@ export function withManagedFields(object: KubeObject, entries: readonly ManagedF
   return { ...object, metadata: { ...object.metadata, managedFields: entries } }
 }
 
-/** Through `scale` nobody leaves a time. */
+/** Entries written through `scale` have no time. */
 const timeFor = ({ request }: Exchange, now: Millis): string | undefined =>
   request.subresource === 'scale' ? undefined : timestamp(now)
 
-/** What a version is called, without joining its parts each time. */
+/** Memoized to avoid string concatenation. */
 const versionText = remembered((served: ServedKind): string => apiVersionOf(served))
 
 export const managerOfWrite = (request: Request, served: ServedKind): Manager => ({
@@ -83,10 +82,10 @@ export const managerOfWrite = (request: Request, served: ServedKind): Manager =>
   subresource: request.subresource,
 })
 
-/** They are stored as their controllers write them: the server adds nothing. */
+/** Resources that are stored exactly as their controllers write them. */
 export const AS_WRITTEN: readonly ResourceName[] = ['endpoints', 'endpointslices.discovery.k8s.io']
 
-/** What a controller alone writes is its own, and needs no comparing. Undefined where that is not known. */
+/** Fast path for a sole writer, which needs no diff. Undefined if it does not apply. */
 function entriesOfOnlyWriter(exchange: Exchange, entries: Entries, now: Millis): Entries | undefined {
   const { request, resource, served, old, object } = exchange
   if (!request.trusted || !object || (old && entries.length === 0)) return undefined
@@ -116,7 +115,7 @@ function entriesAfter(exchange: Exchange, now: Millis): Entries {
   return settled ? managedAfterUpdate(settled, versions, who, time, ignored) : NO_ENTRIES
 }
 
-/** Where nobody owns anything, only an apply starts to keep books. */
+/** For an object without managedFields, only an apply starts tracking. */
 export const own: Stage = (exchange, _server, at) => {
   const entries = exchange.owners ?? entriesAfter(exchange, at.now)
   return { ...exchange, object: withManagedFields(objectOf(exchange), entries) }

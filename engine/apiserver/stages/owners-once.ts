@@ -1,5 +1,5 @@
 /**
- * Who names an owner twice is warned, and heard once.
+ * Removes duplicate ownerReferences and adds a warning.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go (dedupOwnerReferencesAndAddWarning)
  */
@@ -13,7 +13,7 @@ type Owners = NonNullable<KubeObject['metadata']['ownerReferences']>
 const isRepeated = (owner: Owners[number], index: number, owners: Owners): boolean =>
   owners.slice(0, index).some((other) => equalJson(other, owner))
 
-/** A patch shows only in the end what it makes. */
+/** For a patch, upstream deduplicates only after admission and says so. */
 const warning = (uids: readonly string[], isPatch: boolean): string =>
   `.metadata.ownerReferences contains duplicate entries${isPatch ? ' after mutating admission happens' : ''}; API server dedups owner \
 references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${uids.join(', ')}`

@@ -1,6 +1,5 @@
 /**
- * Turns a patch into the object that it would make. What comes out is decoded like any body, so a patch can say nothing that a PUT
- * could not.
+ * Applies a JSON, merge or strategic merge patch. The result is then decoded and validated like the body of a PUT.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go
  */
@@ -17,7 +16,6 @@ import type { PatchType } from '../request.ts'
 
 type Patched = { readonly draft: Draft } | Status
 
-/** How each kind of patch is applied to what is there. */
 const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, exchange: Exchange) => Patched>> = {
   json: (original, { request }) => {
     const patched = jsonPatch(original, request.body as readonly Operation[])

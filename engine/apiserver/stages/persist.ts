@@ -1,6 +1,6 @@
 /**
- * Writes to the store, or does as if (dry run). A write that changes nothing is none: it leaves the version as it was. The last
- * finalizer taken from an object that is being deleted removes it.
+ * Writes to the store, except on a dry run. A no-op update keeps the resourceVersion. Removing the last finalizer of a
+ * terminating object deletes it.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
  */
@@ -28,7 +28,7 @@ function stored(exchange: Exchange, at: At): Exchange {
 const inItsPlace = ({ store, resource, key }: Exchange): KubeObject | undefined =>
   getObject(store, storedName(resource.name), key!)
 
-/** Who creates cannot know a version yet. What a PUT or an apply says of one is passed over. */
+/** A create must not set resourceVersion. A PUT or apply that creates the object ignores it. */
 const namesVersion = ({ request, object }: Exchange): boolean =>
   request.verb === 'create' &&
   !request.trusted &&
@@ -60,7 +60,6 @@ function sameOwners(a: KubeObject, b: KubeObject): boolean {
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** Equal but for some fields. */
 function equalExcept(a: Fields, b: Fields, ...ignored: readonly string[]): boolean {
   for (const key in a) if (!ignored.includes(key) && !equalJson(a[key], b[key])) return false
   for (const key in b) if (!(key in a) && !ignored.includes(key)) return false
@@ -69,7 +68,7 @@ function equalExcept(a: Fields, b: Fields, ...ignored: readonly string[]): boole
 
 const fieldsOf = (value: unknown): Fields => value as Fields
 
-/** Whether a write would change nothing but the times at which owners last wrote. */
+/** Whether a write would change only managedFields timestamps. */
 export const changesNothing = (object: KubeObject, old: KubeObject): boolean =>
   object === old ||
   (equalExcept(fieldsOf(object), fieldsOf(old), 'metadata') &&
@@ -80,11 +79,11 @@ const hasNoFinalizers = ({ metadata }: KubeObject): boolean => (metadata.finaliz
 
 type Namespace = KubeObject & { readonly spec?: { readonly finalizers?: readonly string[] } }
 
-/** A namespace is held by the finalizers of its spec too. */
+/** A Namespace also has finalizers in its spec. */
 const isHeldByContent = (object: Namespace): boolean =>
   object.kind === 'Namespace' && (object.spec?.finalizers?.length ?? 0) > 0
 
-/** Nothing holds it any longer: it was to be deleted, and its time is up. */
+/** The object is terminating, has no finalizers and has no grace period left. */
 const mayGo = (object: KubeObject, old: KubeObject): boolean =>
   old.metadata.deletionTimestamp !== undefined &&
   hasNoFinalizers(object) &&

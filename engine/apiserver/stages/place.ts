@@ -1,6 +1,5 @@
 /**
- * Puts the object where the URL says: its namespace and name must be those of the request, or be left out. A new object without a
- * name, but with the beginning of one, gets the rest of it here.
+ * Checks an object's namespace and name against the URL, and generates names from generateName.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,meta}.go, pkg/storage/names
  */
@@ -14,7 +13,7 @@ import { storedName } from '../resources.ts'
 import { type ApiServer, type AtServer, namesMade } from '../server.ts'
 import { withMetadata } from '../with-metadata.ts'
 
-/** What lives in no namespace silently loses the one it was given. */
+/** A cluster-scoped object's namespace is silently cleared. */
 function inNamespace(object: KubeObject, namespace: string | undefined): KubeObject | Status {
   const { namespace: given } = object.metadata
   if (given === namespace) return object
@@ -23,7 +22,7 @@ function inNamespace(object: KubeObject, namespace: string | undefined): KubeObj
   return withMetadata(object, { namespace })
 }
 
-/** As long as a name may be that letters are yet to be added to. */
+/** Leaves room for the five-character suffix within 63 characters. */
 const LONGEST_PREFIX = 58
 const MOST_ATTEMPTS = 8
 
@@ -40,7 +39,6 @@ function generatedName(exchange: Exchange, prefix: string, server: ApiServer, at
   return name
 }
 
-/** The name that a new object gives itself, or the one that the server makes of its beginning. */
 export function nameFor(exchange: Exchange, server: ApiServer, at: AtServer): string {
   const { name, generateName } = objectOf(exchange).metadata
   return name || !generateName ? name : generatedName(exchange, generateName, server, at)
@@ -52,7 +50,7 @@ export const placeInNamespace: Stage = (exchange) => {
   return isStatus(object) ? object : { ...exchange, object }
 }
 
-/** What a creator says of these is forgotten before anybody looks. */
+/** Clears the system metadata that a client may not set on create. */
 export const withoutSystemFields = (object: KubeObject): KubeObject => {
   const { uid, creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds } = object.metadata
   if (!uid && !creationTimestamp && !deletionTimestamp && deletionGracePeriodSeconds === undefined) return object

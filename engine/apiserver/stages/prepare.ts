@@ -1,6 +1,6 @@
 /**
- * Completes the object before it is looked at closely: on creation it gets its identity, on update it keeps what nobody may change; the
- * kind's strategy drops what this door may not say and gives what the server gives.
+ * Prepares an object for validation. It assigns system metadata on create, preserves it on update, and calls the
+ * strategy's PrepareForCreate or PrepareForUpdate.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go
  */
@@ -19,7 +19,6 @@ import { nameFor } from './place.ts'
 
 type Metadata = KubeObject['metadata'] & { readonly selfLink?: string }
 
-/** What a creator says about these is forgotten. */
 function withoutSystemFields(metadata: Metadata): Metadata {
   const said = metadata.deletionTimestamp ?? metadata.deletionGracePeriodSeconds ?? metadata.selfLink
   if (said === undefined) return metadata
@@ -27,7 +26,7 @@ function withoutSystemFields(metadata: Metadata): Metadata {
   return rest
 }
 
-/** With room for an identity, which is each object's own. */
+/** Adds placeholders for the per-object identity fields. */
 const unidentified = (metadata: Metadata, isCounted: boolean): Metadata => ({
   ...withoutSystemFields(metadata),
   name: metadata.name,
@@ -37,7 +36,7 @@ const unidentified = (metadata: Metadata, isCounted: boolean): Metadata => ({
   ...(isCounted && { generation: 1 }),
 })
 
-/** What does not depend on who the object is, and so is the same for all that are made of one body. */
+/** The steps that do not depend on the object's identity, so their result can be cached per body. */
 export const prepareCreate: Stage = (exchange, _server, { now }) => {
   const { prepareCreate: prepare, bumpsGeneration } = exchange.resource.strategy
   const given = objectOf(exchange)
@@ -52,7 +51,7 @@ function uidFor(exchange: Exchange, name: string, server: ApiServer, { now, draw
   return isDryRun(exchange) ? randomUid(draw, ...purpose, now) : randomUid(draw, ...purpose)
 }
 
-/** After admission: plugins see objects without their generated name. */
+/** Runs after mutating admission, so those plugins do not see the generated name. */
 export const identify: Stage = (exchange, server, at) => {
   const { request, store, resource } = exchange
   const given = objectOf(exchange)
@@ -75,7 +74,7 @@ const isSameIdentity = (now: Metadata, before: Metadata): boolean =>
   now.deletionGracePeriodSeconds === before.deletionGracePeriodSeconds &&
   now.selfLink === undefined
 
-/** What an update never changes, whatever it says. A link to the object itself is lost when it is stored. */
+/** Preserves immutable system metadata. selfLink is dropped on storage. */
 function withOldIdentity(exchange: Exchange, old: KubeObject): KubeObject {
   const object = objectOf(exchange)
   const { metadata: now } = object
@@ -91,7 +90,7 @@ function withOldIdentity(exchange: Exchange, old: KubeObject): KubeObject {
   })
 }
 
-/** What was observed is no wish: through `status` nothing is counted. */
+/** Status updates never increment the generation. */
 function withGeneration({ resource, request }: Exchange, object: KubeObject, old: KubeObject): KubeObject {
   const { bumpsGeneration } = resource.strategy
   if (object === old || request.subresource === 'status' || !bumpsGeneration?.(object as never, old as never))

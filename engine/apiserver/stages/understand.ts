@@ -1,4 +1,4 @@
-/** What the door could not read ends here, after it is known that the user may ask at all. */
+/** Reports a parse error from the HTTP layer, after the request has been authorized. */
 import type { Stage } from '../exchange.ts'
 
 export const understand: Stage = (exchange) => exchange.request.unreadable ?? exchange

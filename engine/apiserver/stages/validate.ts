@@ -1,6 +1,5 @@
 /**
- * Looks whether the object may be so: first its metadata, by rules that all kinds share, then the rest, by the rules of its kind. All
- * that is wrong is said at once.
+ * Validates metadata with the generic rules and the rest with the kind's rules. All errors are reported together.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go (BeforeCreate, BeforeUpdate)
  */
@@ -35,7 +34,7 @@ const refusing = (exchange: Exchange, problems: readonly Problem[]): ReturnType<
     ? invalid(exchange.resource.refusedAs, objectOf(exchange).metadata.name ?? '', problems)
     : exchange
 
-/** Through the other doors of an object nobody is warned. */
+/** Subresource writes produce no warnings. */
 function withWarnings(exchange: Exchange): Exchange {
   if (exchange.request.subresource) return exchange
   const warnings = exchange.resource.strategy.warnings?.(exchange.object as never, exchange.old as never)
@@ -47,7 +46,7 @@ function looked(exchange: Exchange, problems: readonly Problem[]): ReturnType<St
   return result === exchange ? withWarnings(exchange) : result
 }
 
-/** Who may write this at all comes before what is wrong with it. */
+/** The RBAC escalation check runs before validation. */
 const permitted =
   (validate: Stage): Stage =>
   (exchange, server, at) => {

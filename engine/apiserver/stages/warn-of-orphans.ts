@@ -1,5 +1,5 @@
 /**
- * Who deletes Jobs without a word about their Pods is warned that these stay.
+ * Warns that deleting a Job without a propagationPolicy orphans its Pods.
  *
  * Upstream: pkg/registry/batch/job/storage/storage.go (Delete)
  */

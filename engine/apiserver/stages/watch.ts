@@ -1,4 +1,4 @@
-/** Begins a watch. What it tells is asked for later. See ../watch.ts */
+/** Opens a watch. The caller polls it for events; see ../watch.ts. */
 import { isStatus } from '../../api/status.ts'
 import type { Stage } from '../exchange.ts'
 import { openWatch } from '../watch.ts'

@@ -1,5 +1,6 @@
 /**
- * Questions about permission: may I, may they, and what may I do here. They are answered by the same rules that guard every request.
+ * SubjectAccessReview, its Self and Local variants, and SelfSubjectRulesReview. They use the same authorizer as real
+ * requests.
  *
  * Upstream: pkg/registry/authorization, pkg/apis/authorization/validation
  */
@@ -53,7 +54,7 @@ function attributesFrom(spec: ReviewSpec, user: User): Attributes {
   return { ...asked, verb }
 }
 
-/** Why it is allowed, as RBAC says it. */
+/** RBAC's reason for allowing the request. */
 function reasonFor(exchange: Exchange, asked: Attributes): string {
   if (asked.user.groups.includes(MASTERS)) return ''
   const grant = grantFor(exchange.store, asked)
@@ -80,7 +81,7 @@ function answered(exchange: Exchange, kind: string, asked: Attributes): Exchange
   return { ...exchange, response: { code: 201, body: body as never } }
 }
 
-/** As upstream's own type prints. */
+/** Uses the field names of upstream's internal type. */
 const printed = ({ path = '', verb = '' }: NonNullable<ReviewSpec['nonResourceAttributes']>) => ({
   Path: path,
   Verb: verb,
@@ -100,7 +101,7 @@ function attributeProblems({ resourceAttributes, nonResourceAttributes }: Review
   return []
 }
 
-/** A question that is not kept has no name, and nothing else but a place. */
+/** A review's metadata may contain only the namespace. */
 function namelessProblems({ metadata = {} }: Review): readonly Problem[] {
   const { namespace: _place, managedFields: _owners, ...more } = metadata
   return Object.keys(more).length === 0
@@ -108,7 +109,7 @@ function namelessProblems({ metadata = {} }: Review): readonly Problem[] {
     : [invalidField('metadata', asWritten('meta.v1.ObjectMeta', metadata), 'must be empty except for namespace')]
 }
 
-/** Here one may only ask about the namespace in which one asks. */
+/** A LocalSubjectAccessReview must be about its own namespace. */
 function localProblems(review: Review, namespace: string | undefined): readonly Problem[] {
   const { resourceAttributes, nonResourceAttributes: outside } = review.spec ?? {}
   const [asked, field] = [resourceAttributes?.namespace ?? '', 'spec.resourceAttributes.namespace']
@@ -154,7 +155,7 @@ const another = (_exchange: Exchange, { user = '', groups = [], uid, extra }: Re
   ...(extra && { extra }),
 })
 
-/** A question about a namespace stands in it. */
+/** Defaults the review's namespace from the URL. */
 const placed: Stage = (exchange) => {
   const { namespace } = exchange.request
   const review = withoutSystemFields({ metadata: {}, ...exchange.body } as KubeObject)
@@ -176,8 +177,6 @@ const reviewDoor = (plural: string, kind: string, stage: Stage): Door => ({
   },
 })
 
-// ---- what may I do here ----
-
 const resourceRule = ({ verbs, apiGroups, resources, resourceNames }: PolicyRule): Draft => ({
   verbs,
   ...(apiGroups && { apiGroups }),
@@ -188,7 +187,7 @@ const resourceRule = ({ verbs, apiGroups, resources, resourceNames }: PolicyRule
 const rulesFor = ({ store, request }: Exchange, namespace: string): readonly PolicyRule[] =>
   grantsFor(store, request.user, namespace).flatMap(({ rules }) => rules)
 
-/** What a node may do follows from its Pods, and no list of rules tells that. */
+/** The Node authorizer cannot list its rules. */
 const UNTOLD = {
   incomplete: true,
   evaluationError: 'node authorizer does not support user rule resolution',

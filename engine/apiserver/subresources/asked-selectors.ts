@@ -1,6 +1,6 @@
 /**
- * Selectors in a question about permission: may I list the Pods of this node? The rules of RBAC do not look at them, but what is wrong
- * with them is told, and what cannot be understood is passed over.
+ * Field and label selectors in access reviews. RBAC ignores them, but they are validated, and unparsable ones are
+ * reported in evaluationError.
  *
  * Upstream: pkg/apis/authorization/validation, pkg/registry/authorization/util/helpers.go
  */
@@ -19,7 +19,7 @@ type Requirement = NonNullable<Asked['requirements']>[number]
 const WITH_VALUES = ['In', 'NotIn']
 const WITHOUT_VALUES = ['Exists', 'DoesNotExist']
 
-/** Of operators that are not known yet nothing is said. */
+/** Unknown operators are accepted for forward compatibility. */
 function valuesFor({ operator, values }: Requirement, path: string): readonly Problem[] {
   const count = values?.length ?? 0
   if (WITH_VALUES.includes(operator) && count === 0)
@@ -66,7 +66,7 @@ export const selectorProblems = ({ fieldSelector, labelSelector }: ResourceAttri
 const KNOWN = [...WITH_VALUES, ...WITHOUT_VALUES]
 
 const IS_READ: Readonly<Record<Which, (one: Requirement) => boolean>> = {
-  /** Fields are compared with one value. */
+  /** A field requirement must have exactly one value. */
   fieldSelector: ({ operator, values }) => WITH_VALUES.includes(operator) && values?.length === 1,
   labelSelector: ({ operator }) => KNOWN.includes(operator),
 }
@@ -84,6 +84,6 @@ function ignored(which: Which, asked: Asked | undefined): string | undefined {
   return `spec.resourceAttributes.${which} ${read.includes(true) ? 'partially ' : ''}ignored due to parse error`
 }
 
-/** What the answer says of a selector that was passed over. */
+/** The evaluationError for an ignored selector. */
 export const passedOver = ({ fieldSelector, labelSelector }: ResourceAttributes = {}): string | undefined =>
   ignored('fieldSelector', fieldSelector) ?? ignored('labelSelector', labelSelector)

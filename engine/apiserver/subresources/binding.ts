@@ -1,6 +1,5 @@
 /**
- * Binding puts a Pod on a node, once and for all. It is the one thing that the scheduler writes, and a door of its own so that
- * nothing else can be changed on the way.
+ * The pods/binding subresource, which assigns a Pod to a node exactly once.
  *
  * Upstream: pkg/registry/core/pod/storage/storage.go (BindingREST)
  */
@@ -35,7 +34,7 @@ export const checkTarget: Stage = (exchange) => {
   return target.name ? exchange : unnamed(required('target.name'))
 }
 
-/** What is wrong with a target is said without saying whose. */
+/** Upstream returns target errors as a plain 500 without the object's name. */
 const unnamed = ({ field, message }: Problem): Status => failure(500, '', `${field}: ${message}`)
 
 const refused = ({ request }: Exchange, why: string): Status =>

@@ -1,5 +1,5 @@
 /**
- * The old way to put a Pod on a node, which a few programs still go: a Binding that bears the Pod's name.
+ * The legacy `bindings` resource, which takes the Pod's name from the Binding.
  *
  * Upstream: pkg/registry/core/pod/storage/storage.go (LegacyBindingREST)
  */

@@ -1,4 +1,8 @@
-/** Asks the other parts of the control plane how they are, each time that somebody wants to know. Upstream: pkg/registry/core/componentstatus */
+/**
+ * The componentstatuses resource, which checks the health of the scheduler, controller manager and etcd on each read.
+ *
+ * Upstream: pkg/registry/core/componentstatus
+ */
 import type { Draft } from '../../api/object.ts'
 import type { Exchange, Stage } from '../exchange.ts'
 import { methodNotAllowed, notFound } from '../refusals.ts'
@@ -7,7 +11,6 @@ import { authorize } from '../stages/authorize.ts'
 import { understand } from '../stages/understand.ts'
 import type { Door } from './door.ts'
 
-/** What answers when it is asked, and the program that must run for it. */
 const COMPONENTS = [
   { name: 'scheduler', program: 'kube-scheduler', port: 10259 },
   { name: 'controller-manager', program: 'kube-controller-manager', port: 10257 },

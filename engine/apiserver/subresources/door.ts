@@ -1,14 +1,14 @@
-/** The shape of a door: a subresource, or a resource that is not stored, and what each verb does there. */
+/** The handler of a subresource or virtual resource: a pipeline for each verb. */
 import type { ResourceName } from '../../api/object.ts'
 import type { Plan } from '../plans.ts'
 import type { Verb } from '../request.ts'
 
 export interface Door {
-  /** Of these resources; of any when absent. */
+  /** Applies to all resources when absent. */
   readonly resources?: readonly ResourceName[]
-  /** Absent for a resource that is not stored. */
+  /** Absent for a virtual resource. */
   readonly subresource?: string
-  /** Only for the cluster's own parts. */
+  /** Handles only trusted requests. */
   readonly isOwn?: true
   readonly plans: Readonly<Partial<Record<Verb, Plan>>>
 }

@@ -1,6 +1,6 @@
 /**
- * The doors that lead to something else than an object of the kind: a part of it, an action on it, or a question to the server.
- * `status`, `finalize`, `resize` and the like are not here, because they take and give the object itself.
+ * Routes requests to subresource and virtual resource handlers. Subresources that take the object itself, such as
+ * `status`, `finalize` and `resize`, use the standard pipelines.
  */
 
 import type { Plan } from '../plans.ts'
@@ -32,7 +32,7 @@ const DOORS: readonly Door[] = [
   componentStatus,
 ]
 
-/** Doors that the cluster's own parts use. */
+/** Handlers for built-in components. */
 const OWN: readonly Door[] = [saying]
 
 const isMeant = ({ resources, subresource, isOwn }: Door, request: Request): boolean =>
@@ -40,18 +40,18 @@ const isMeant = ({ resources, subresource, isOwn }: Door, request: Request): boo
   (!resources || resources.includes(request.resource)) &&
   (!isOwn || request.trusted === true)
 
-/** What has a door of its own without being asked for a part. */
+/** Resources whose main endpoint has an internal handler. */
 const WHOLE: ReadonlySet<string> = new Set(
   OWN.flatMap(({ subresource, resources = [] }) => (subresource === undefined ? resources : [])),
 )
 
 const WITHOUT_DOOR: readonly (string | undefined)[] = ['status', 'finalize']
 
-/** Neither are `tokenreviews.authentication.k8s.io`, `selfsubjectaccessreviews.authorization.k8s.io` and the like. */
+/** Virtual resources, including all token and access reviews. */
 const isNeverStored = (resource: string): boolean =>
   resource === 'bindings' || resource === 'componentstatuses' || resource.includes('reviews.')
 
-/** The plan of a request that goes to a special door; undefined for all others. The cluster's own parts ask no questions. */
+/** The pipeline of a special handler, or undefined if the standard one applies. */
 export function doorFor(request: Request): Plan | undefined {
   const { subresource, resource, verb } = request
   const isPlain = subresource === undefined && request.trusted && !WHOLE.has(resource)

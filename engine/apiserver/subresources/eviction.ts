@@ -1,5 +1,5 @@
 /**
- * Eviction is a delete that asks first whether the Pod can be spared: a disruption budget that has nothing left says no, for now.
+ * The Eviction API. It deletes a Pod only if its PodDisruptionBudget allows it, and otherwise returns 429.
  *
  * Upstream: pkg/registry/core/pod/storage/eviction.go
  */
@@ -36,7 +36,7 @@ interface Eviction {
   readonly deleteOptions?: Draft
 }
 
-/** Who does not run, or is not ready, disrupts nobody. */
+/** Evicting a pending, terminal or terminating Pod is not a disruption. */
 const isIdle = ({ metadata, status }: Pod): boolean =>
   isTerminalPhase(status?.phase) || status?.phase === 'Pending' || metadata.deletionTimestamp !== undefined
 
@@ -77,7 +77,7 @@ function refusalBy(budget: PodDisruptionBudget, pod: Pod): Status | undefined {
   return (status?.disruptionsAllowed ?? 0) > 0 ? undefined : tooMany(needs(budget))
 }
 
-/** The budget remembers whom it let go, until it is counted anew. */
+/** Decrements disruptionsAllowed and records the Pod in disruptedPods until the controller recalculates. */
 function spent(budget: PodDisruptionBudget, pod: Pod, now: Millis): PodDisruptionBudget {
   const { status } = budget
   const disruptedPods = { ...status?.disruptedPods, [pod.metadata.name]: timestamp(now) }
@@ -117,7 +117,7 @@ const checkName: Stage = (exchange) => {
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
 
-/** The Pod says why it goes before it goes. */
+/** Adds the DisruptionTarget condition before the Pod is deleted. */
 function withReason(exchange: Exchange, now: Millis): Exchange {
   const pod = exchange.old as Pod
   if (isDryRun(exchange) || pod.metadata.deletionTimestamp !== undefined) return exchange
@@ -138,7 +138,6 @@ function withReason(exchange: Exchange, now: Millis): Exchange {
   return { ...exchange, store, old }
 }
 
-/** How the Pod is to be deleted is said like in any deletion. */
 const readOptions: Stage = (exchange) => {
   const { deleteOptions: said } = bodyOf<Eviction>(exchange)
   if (!said) return exchange

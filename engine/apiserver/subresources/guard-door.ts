@@ -1,4 +1,4 @@
-/** What people make through the doors of an object (a binding, an eviction, a token) is new, and nothing new begins in an ending namespace. */
+/** Applies NamespaceLifecycle to bindings, evictions and token requests, which a terminating namespace rejects. */
 import { isStatus } from '../../api/status.ts'
 import { guard } from '../admission/namespace-lifecycle.ts'
 import type { Stage } from '../exchange.ts'

@@ -1,9 +1,8 @@
 /**
- * Doors that lead through the server to a kubelet: a container's log, a command in it, its ports. The server finds the node and passes
- * the question on; without a node there is nothing to ask.
+ * The log, exec, attach and portforward subresources of Pods, which are forwarded to the kubelet.
  *
  * Upstream: pkg/registry/core/pod/rest
- * Left out: the streams themselves, which the answering machine describes as plain data; proxies.
+ * Left out: byte streams. The kubelet returns plain data that describes the stream.
  */
 import type { Draft } from '../../api/object.ts'
 import type { Problem } from '../../api/problem.ts'
@@ -23,7 +22,7 @@ import type { Door } from './door.ts'
 
 type LogOptions = Readonly<Partial<Record<'tailLines' | 'sinceSeconds' | 'limitBytes', number>>> & {
   readonly sinceTime?: string
-  /** Errors apart from the rest: a feature that is off. */
+  /** Selects stdout or stderr. The feature gate is disabled. */
   readonly stream?: string
 }
 
@@ -47,7 +46,6 @@ function logProblems(options: LogOptions): readonly Problem[] {
     : tooSmall
 }
 
-/** What is asked of a log is looked at before anyone is asked. */
 const checkLogOptions: Stage = (exchange) => {
   if (exchange.request.subresource !== 'log') return exchange
   const problems = logProblems(logOptions((exchange.request.body ?? {}) as Draft))
@@ -58,7 +56,7 @@ const checkLogOptions: Stage = (exchange) => {
 
 const COUNTS = ['tailLines', 'sinceSeconds', 'limitBytes'] as const
 
-/** Options of a URL are text. */
+/** Query parameters arrive as strings. */
 function logOptions(said: Draft): LogOptions {
   const counts = COUNTS.filter((name) => said[name] !== undefined && said[name] !== '').map((name) => [
     name,
@@ -72,7 +70,6 @@ function logOptions(said: Draft): LogOptions {
   }
 }
 
-/** What a kubelet is asked. */
 export interface KubeletQuestion {
   readonly door: string
   readonly node: string
@@ -89,7 +86,7 @@ const containerNames = ({ spec }: Pod): readonly string[] =>
 
 const listed = (names: readonly string[]): string => `[${names.join(' ')}]`
 
-/** The only container, or the one that was asked for. */
+/** The requested container, or the Pod's only one. */
 function containerOf(pod: Pod, asked: string): string | Status {
   const names = containerNames(pod)
   if (asked)
@@ -102,7 +99,7 @@ function containerOf(pod: Pod, asked: string): string | Status {
 
 const USUAL_PORT = 10250
 
-/** The kubelet's own names for what is asked of it, and for how. */
+/** The kubelet's names for these endpoints and stream parameters. */
 const PATHS: Readonly<Record<string, string>> = { log: 'containerLogs', portforward: 'portForward' }
 const STREAMS: Readonly<Record<string, string>> = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' }
 
@@ -118,7 +115,7 @@ function queryOf({ parameters }: KubeletQuestion): string {
   return sorted.length > 0 ? `?${sorted.join('&')}` : ''
 }
 
-/** What the server says when it cannot reach the kubelet at an address. */
+/** The error for an unreachable kubelet. */
 export function silentKubelet(question: KubeletQuestion, host: string, why: string, port = USUAL_PORT): Status {
   const { door, namespace, pod, container } = question
   const address = `${host}:${port}`
@@ -129,7 +126,7 @@ export function silentKubelet(question: KubeletQuestion, host: string, why: stri
   return failure(500, 'InternalError', `Internal error occurred: error sending request: Post "${url}": ${reason}`)
 }
 
-/** Nobody answers where the node says that its kubelet is. */
+/** The connection error for the address in the Node's status. */
 function nobody(question: KubeletQuestion, server: ApiServer): Status {
   const { addresses = [], daemonEndpoints } =
     (getObject(server.store, 'nodes', question.node) as Node | undefined)?.status ?? {}
@@ -137,7 +134,7 @@ function nobody(question: KubeletQuestion, server: ApiServer): Status {
   return silentKubelet(question, host, 'connection refused', daemonEndpoints?.kubeletEndpoint?.Port || USUAL_PORT)
 }
 
-/** The streams of this world are plain data: only where no machine answers does it matter whether somebody could have read one. */
+/** Streams are plain data here, so a missing Upgrade header matters only if no kubelet responds. */
 function asked(question: KubeletQuestion, server: ApiServer, at: AtServer, withoutUpgrade: boolean): unknown {
   const answer = at.call?.(`kubelet/${question.node}`, question)
   if (answer !== undefined) return answer
@@ -162,7 +159,7 @@ function questionFor(exchange: Exchange, container: string): KubeletQuestion {
   }
 }
 
-/** A log that is not there yet is empty; everything else needs a host. */
+/** An unscheduled Pod has an empty log. Other subresources fail. */
 function withoutNode(exchange: Exchange): Exchange | Status {
   const { request } = exchange
   if (request.subresource === 'log') return answerWith(exchange, 204, {})

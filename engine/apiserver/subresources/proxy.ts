@@ -1,9 +1,8 @@
 /**
- * Doors that lead through the server to a web server in a Pod, or to one of those behind a Service: `…/pods/http:web:8080/proxy/path`.
- * The server finds out whom to ask; the request goes on as it came.
+ * The proxy subresource of Pods, Services and Nodes, as in `…/pods/http:web:8080/proxy/path`.
  *
  * Upstream: pkg/registry/core/{pod,service}/rest, staging/src/k8s.io/apimachinery/pkg/util/proxy
- * Left out: other servers of a node than its kubelet; TLS to the server behind.
+ * Left out: node ports other than the kubelet's; TLS to the backend.
  */
 
 import { type Draft, type KubeObject, keyOf } from '../../api/object.ts'
@@ -18,14 +17,13 @@ import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
 import type { Door } from './door.ts'
 
-/** What a client wants of the server behind the proxy. */
 export interface ProxiedRequest {
   /** `http`, `https`, or nothing. */
   readonly scheme: string
   readonly port: string
-  /** Where it goes on, with its query; without a slash when none was asked for. */
+  /** The path and query to forward. It has no leading slash if the client sent none. */
   readonly path: string
-  /** The path as the client knows it. */
+  /** The original request path. */
   readonly asked: string
   readonly method: string
   readonly headers: readonly (readonly [name: string, value: string])[]
@@ -39,12 +37,11 @@ export interface ProxyQuestion {
   readonly request: ProxiedRequest
 }
 
-/** What came back from there. */
 export interface ProxyAnswer {
   readonly code: number
   readonly headers: Readonly<Record<string, string>>
   readonly body: string
-  /** For how long the server thought. */
+  /** The backend's latency. */
   readonly after?: Millis
 }
 
@@ -58,7 +55,7 @@ interface Target {
 const HTTP_PORT = 80
 const NOT_ALLOWED = badRequest('address not allowed')
 
-/** The port that was asked for, or the first that the Pod says it has. */
+/** The requested port, or the Pod's first declared port. */
 function podTarget({ old }: Exchange, { port }: ProxiedRequest): Target | Status {
   const { metadata, spec, status } = old as Pod
   if (!status?.podIP) return NOT_ALLOWED
@@ -66,14 +63,14 @@ function podTarget({ old }: Exchange, { port }: ProxiedRequest): Target | Status
   return { pod: metadata.name, port: port === '' ? (declared ?? HTTP_PORT) : Number(port) }
 }
 
-/** A number means the port of the Service that has it; the Endpoints know it by its name. */
+/** Resolves a Service port number to the name that Endpoints use. */
 function portName({ spec, metadata }: Service, port: string): string | Status {
   if (!/^\d+$/.test(port)) return port
   const found = spec?.ports?.find((one) => one.port === Number(port))
   return found ? (found.name ?? '') : unavailable(`no service port ${port} found for service "${metadata.name}"`)
 }
 
-/** Any of those behind the Service. */
+/** Picks a random ready endpoint of the Service. */
 export function targetBehind(store: Store, service: Service, port: string, at: AtServer): Target | Status {
   const name = portName(service, port)
   if (isStatus(name)) return name
@@ -94,7 +91,7 @@ function targetsIn({ addresses = [], ports = [] }: EndpointSubset, name: string)
   return addresses.flatMap(({ targetRef }) => (targetRef?.kind === 'Pod' ? { pod: targetRef.name ?? '', port } : []))
 }
 
-/** Who reads an empty path is sent back for a slash, so that links in what comes next lead somewhere. */
+/** A GET of an empty path is redirected to add a slash, so that relative links work. */
 const wantsSlash = ({ method, path }: ProxiedRequest): boolean =>
   !path.startsWith('/') && (method === 'GET' || method === 'HEAD')
 
@@ -105,7 +102,7 @@ function withSlash({ asked }: ProxiedRequest): ProxyAnswer {
 
 const LINK = /(<[^>]*\s(?:href|src|action|background|cite|data|longdesc|poster)\s*=\s*")(\/(?!\/)[^"]*")/gi
 
-/** Links of a page that begin at its server's root lead through the proxy, too. */
+/** Rewrites root-relative links in HTML to go through the proxy. */
 function withOwnLinks(answer: ProxyAnswer, { asked }: ProxiedRequest): ProxyAnswer {
   if (!answer.headers['Content-Type']?.startsWith('text/html')) return answer
   const root = /^[^?]*?\/proxy(?=[/?]|$)/.exec(asked)?.[0] ?? ''
@@ -131,7 +128,7 @@ const LOOPBACK = /^(127\.|::1$|localhost$)/
 
 const KUBELET_PORT = '10250'
 
-/** The server itself is no machine to be asked about. */
+/** Proxies to a kubelet. Loopback addresses are rejected. */
 const pagesOfKubelet: Stage = (exchange, _server, at) => {
   const { metadata, status } = exchange.old as Node
   if (status?.addresses?.some(({ address }) => LOOPBACK.test(address))) return NOT_ALLOWED

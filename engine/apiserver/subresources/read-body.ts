@@ -1,4 +1,4 @@
-/** Reads the body that a door takes, which is of another kind than the resource. */
+/** Decodes a subresource's body, whose kind differs from the resource's. */
 
 import { managedAfterUpdate } from '../../api/apply/managed-fields.ts'
 import { ownedShape } from '../../api/apply/shape.ts'
@@ -18,7 +18,7 @@ export const readAs =
     return request.trusted ? { ...exchange, body: (request.body ?? {}) as Draft } : readSent(exchange, expected)
   }
 
-/** Even a question that is not kept says who asked what. `unsaid` is what it says before anybody has said anything. */
+/** Adds managedFields, which even unstored objects return. `zeroOverrides` adjusts the zero value used for the diff. */
 export const ownBody =
   (expected: Expected, unsaid?: Draft): Stage =>
   (exchange, _server, at) => {
@@ -36,7 +36,6 @@ export const ownBody =
     return { ...exchange, body: { ...body, metadata } }
   }
 
-/** The body, once it was read. */
 export const bodyOf = <T>(exchange: Exchange): T => exchange.body as T
 
 export const expecting = (group: string, version: string, kind: string): Expected => ({

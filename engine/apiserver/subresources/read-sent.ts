@@ -1,4 +1,4 @@
-/** Reads what a person sent to a door, strictly. */
+/** Decodes and checks a subresource body from an external client. */
 import { decodeBody, type Expected } from '../../api/decode-body.ts'
 import type { Status } from '../../api/status.ts'
 import { type Exchange, warned } from '../exchange.ts'

@@ -1,6 +1,6 @@
 /**
- * The short way in for what the cluster's own parts say in Events, in few words. They may say it or not like everybody else; but no object
- * is made of it before somebody looks.
+ * Handles compact Event writes from built-in components. They are authorized and admitted as usual, but no Event object
+ * is built until it is read.
  *
  * Upstream: pkg/registry/core/event/storage
  */
@@ -19,7 +19,6 @@ import { admit, admitValidating } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import type { Door } from './door.ts'
 
-/** What is sent. */
 interface SaidBody {
   readonly about: KubeObject
   readonly brief: BriefEvent
@@ -30,7 +29,7 @@ const bodyOf = ({ body }: Request): SaidBody => body as unknown as SaidBody
 
 const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas').objects.size > 0
 
-/** Only quotas look at the Event itself. */
+/** Only quota admission needs the full Event. */
 const charge: Stage = (exchange, server, at) => {
   if (!hasQuotas(exchange.store)) return exchange
   const { brief, about } = bodyOf(exchange.request)
@@ -46,7 +45,7 @@ const keep: Stage = (exchange) => {
   return { ...exchange, store: say(exchange.store, about, before, brief), response: RESPONSE }
 }
 
-/** The same in one step, where nobody is in the way; undefined where somebody may be. */
+/** Fast path. Returns undefined if admission might reject the Event. */
 export function hear(server: ApiServer, request: Request): readonly [ApiServer, Response] | undefined {
   const { store } = server
   const { about, before, brief } = bodyOf(request)
@@ -60,5 +59,5 @@ export const saying: Door = {
   plans: { create: [authorize, admit, charge, keep], patch: [authorize, keep] },
 }
 
-/** Whether something is said: Events are also read and removed, like other objects. */
+/** Whether the request writes an Event, as opposed to reading or deleting one. */
 export const isSaid = ({ resource, verb }: Request): boolean => resource === EVENTS && saying.plans[verb] !== undefined

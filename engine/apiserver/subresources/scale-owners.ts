@@ -1,7 +1,7 @@
 /**
- * Who owns the replicas after somebody wrote a Scale. The Scale shows who owns them in its own terms, the write is judged there, and what
- * came of it is translated back. Who updated the object itself is not recognized then: it loses the replicas, and whoever owns them has them
- * in an entry of their own, without a time. Of two entries of one updater the later is all that the next write sees.
+ * Updates managedFields for a write to the scale subresource. Ownership of replicas is translated to the Scale, updated
+ * there and translated back. As upstream, Update managers of the main resource are not matched: replicas move to a
+ * separate entry without a time, and only a manager's latest entry is kept.
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields/scalehandler.go
  */
@@ -28,7 +28,7 @@ const setAt = (path: string): NonNullable<FieldSet> =>
 
 const IN_SCALE = setAt('.spec.replicas')
 
-/** What a Scale says of replicas: none are not written down. */
+/** A Scale omits zero replicas. */
 const said = (replicas: number) => ({ spec: replicas === 0 ? {} : { replicas } })
 
 const isLatest = (entry: ManagedFieldsEntry, index: number, entries: Entries): boolean =>
@@ -37,7 +37,7 @@ const isLatest = (entry: ManagedFieldsEntry, index: number, entries: Entries): b
 export interface Scaling {
   readonly from: number
   readonly to: number
-  /** Where the object keeps its replicas. */
+  /** The path of the object's replicas field. */
   readonly path: string
 }
 

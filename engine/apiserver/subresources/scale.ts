@@ -1,5 +1,5 @@
 /**
- * Scale is the same small object for everything that has replicas, so that autoscalers and `kubectl scale` need not know the kind.
+ * The scale subresource, a uniform interface to replicas for autoscalers and `kubectl scale`.
  *
  * Upstream: pkg/registry/apps/{deployment,replicaset,statefulset}/storage/storage.go (ScaleREST)
  */
@@ -37,7 +37,7 @@ const answerScale: Stage = (exchange) => ({
   response: { code: 200, body: scaleOf((exchange.object ?? exchange.old)!, exchange.served) },
 })
 
-/** The definition of a custom resource may name a field that nobody has set. */
+/** A CRD's specReplicasPath may point to an unset field. */
 const hasReplicas: Stage = (exchange) => {
   const path = exchange.served.custom?.subresources?.scale?.specReplicasPath
   if (path === undefined || atPath(exchange.old!, path) !== undefined) return exchange
@@ -77,7 +77,7 @@ const checkScale: Stage = (exchange) => {
   return invalid({ group: 'autoscaling', kind: 'Scale' }, name, [problem])
 }
 
-/** What the Scale says becomes the object's own wish. */
+/** Copies the Scale's replicas into the object's spec. */
 const rescaled: Stage = (exchange, _server, at) => {
   const scale = bodyOf<Scale>(exchange)
   const old = exchange.old!
@@ -91,7 +91,7 @@ const rescaled: Stage = (exchange, _server, at) => {
   return { ...exchange, object, owners: ownersAfter(exchange, { from: countAt(old, path), to, path }, at.now) }
 }
 
-/** Where nobody owns anything, no books are kept. */
+/** An object without managedFields stays untracked. */
 function ownersAfter({ old, request, served }: Exchange, scaling: Scaling, now: Millis): Exchange['owners'] {
   const { managedFields } = old!.metadata
   const entries = managedFields && spelledOut(managedFields, old!, shapeOf(served))
@@ -100,7 +100,7 @@ function ownersAfter({ old, request, served }: Exchange, scaling: Scaling, now: 
 
 const update: Stage = (exchange, server, at) => run(UPDATING, exchange, server, at)
 
-/** Owners are told in the terms of the object, not of its Scale. */
+/** Applies to the parent object, so ownership uses the parent's paths. */
 const applyScale: Stage = (exchange, server, at) => {
   const config = (exchange.request.body ?? {}) as Scale & Draft
   const { apiVersion, kind } = exchange.old!

@@ -1,4 +1,8 @@
-/** Tells who is asking, as the server sees it. Upstream: pkg/registry/authentication/selfsubjectreview */
+/**
+ * SelfSubjectReview returns the authenticated user (`kubectl auth whoami`).
+ *
+ * Upstream: pkg/registry/authentication/selfsubjectreview
+ */
 import type { Draft } from '../../api/object.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Stage } from '../exchange.ts'

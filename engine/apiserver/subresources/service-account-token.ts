@@ -1,5 +1,5 @@
 /**
- * Tokens of service accounts: asked for here, and shown to the server as proof of who one is.
+ * The TokenRequest and TokenReview APIs, and bearer token authentication.
  *
  * Upstream: pkg/registry/core/serviceaccount/storage/token.go
  */
@@ -50,14 +50,14 @@ interface TokenRequest {
 const accountOf = (store: Store, { 'kubernetes.io': { namespace, serviceaccount } }: Claims): KubeObject | undefined =>
   getObject(store, 'serviceaccounts', `${namespace}/${serviceaccount.name}`)
 
-/** For so long the server remembers whom a token stood for. */
+/** The TTL of the token authentication cache. */
 const REMEMBERS = seconds(10)
 
-/** Somebody new has its name, and has had it only for a moment. */
+/** Approximates the cache: an old token still works briefly after its ServiceAccount is recreated. */
 const isRemembered = ({ metadata }: KubeObject, now: Millis): boolean =>
   now - (instantOf(metadata.creationTimestamp) ?? 0) < REMEMBERS
 
-/** A token dies with its account, and with the Pod, Node or Secret that it is bound to. */
+/** A token is invalid once its ServiceAccount or its bound Pod, Node or Secret is deleted. */
 function isAlive(store: Store, claims: Claims, now: Millis): boolean {
   const { namespace, serviceaccount, pod, node, secret } = claims['kubernetes.io']
   const account = accountOf(store, claims)
@@ -90,7 +90,7 @@ const userOf = (claims: Claims): User => {
   }
 }
 
-/** Whom a token stands for at this moment, and to which of those who are to believe it. */
+/** The authenticated user and the matching audiences. */
 interface Proof {
   readonly user: User
   readonly audiences: readonly string[]
@@ -99,7 +99,7 @@ interface Proof {
 const THIS_SERVER = [AUDIENCE]
 const NOBODY = 'invalid bearer token'
 
-/** A proof, or what is wrong with the token. */
+/** Returns the result or an error message. */
 function proofOf(store: Store, token: string, at: AtServer, audiences = THIS_SERVER): Proof | string {
   const known = at.tokens?.(token) ?? userOfBootstrapToken(store, token, at.now)
   if (known) return audiences.includes(AUDIENCE) ? { user: withGroup(known), audiences: THIS_SERVER } : NOBODY
@@ -111,7 +111,6 @@ function proofOf(store: Store, token: string, at: AtServer, audiences = THIS_SER
   return `[${NOBODY}, token audiences ${list(claims.aud)} is invalid for the target audiences ${list(audiences)}]`
 }
 
-/** Who shows this server the token; undefined for nobody. */
 export function userOfToken(store: Store, token: string, at: AtServer): User | undefined {
   const proof = proofOf(store, token, at)
   return typeof proof === 'string' ? undefined : proof.user
@@ -151,13 +150,13 @@ const ABOUT = { group: 'authentication.k8s.io', kind: 'TokenRequest' }
 
 const IS_ANOTHER = 'does not match the UID in record. The object might have been deleted and then recreated'
 
-/** Only a Pod says whose it is. */
+/** Whether the bound Pod runs as a different ServiceAccount. */
 const isOfAnother = ({ old }: Exchange, object: KubeObject): boolean => {
   const { spec } = object as KubeObject & { readonly spec?: { readonly serviceAccountName?: string } }
   return spec?.serviceAccountName !== undefined && spec.serviceAccountName !== old!.metadata.name
 }
 
-/** What the token is to be bound to must be there, and of a kind that tokens are bound to. */
+/** The bound object must exist and be a Pod, Node or Secret. */
 function unbindable(exchange: Exchange, bound: BoundObject): Status | undefined {
   const { kind = '', apiVersion = '', name = '', uid } = bound
   const plural = BOUND[kind]
@@ -189,7 +188,7 @@ function wrongRequest(exchange: Exchange, request: TokenRequest): Status | undef
   return bound ? unbindable(exchange, bound) : undefined
 }
 
-/** All of it but the token: what others are asked about. */
+/** Builds the TokenRequest without the token, for admission. */
 const completed: Stage = (exchange, _server, at) => {
   const request = bodyOf<TokenRequest>(exchange)
   const wrong = wrongRequest(exchange, request)
@@ -216,10 +215,10 @@ const issue: Stage = (exchange, _server, at) => {
 const AS_REQUEST = expecting('authentication.k8s.io', 'v1', 'TokenRequest')
 const AS_REVIEW = expecting('authentication.k8s.io', 'v1', 'TokenReview')
 
-/** Go writes down what such a question does not say. */
+/** Go serialises these unset fields as null. */
 const UNSAID = { spec: { audiences: null, expirationSeconds: null, boundObjectRef: null } }
 
-/** An hour, when nothing else is asked for. */
+/** expirationSeconds defaults to one hour. */
 const withLifetime: Stage = (exchange) => {
   const body = bodyOf<TokenRequest & Draft>(exchange)
   const { boundObjectRef, ...spec } = body.spec ?? {}

@@ -1,4 +1,4 @@
-/** How an exercise begins: its cluster, its scene, and from where on the learner's deeds count. */
+/** Sets up an exercise: its cluster, its scene, and the revision from which the user's actions count. */
 
 import { ADD_ONS, placeOfAddOn } from '../../cluster/presets/add-ons.ts'
 import { type ClusterShape, newCluster, nodes } from '../../cluster/presets/cluster.ts'
@@ -25,7 +25,7 @@ export function typeLine(world: World, line: string): World {
   return runUntil(entered, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), entered.now + hours(1))
 }
 
-/** Its machines are ready, and nothing is on them yet. */
+/** A cluster with ready machines and no workloads. */
 function emptyWorld(exercise: Exercise, shape: Omit<ClusterShape, 'machines'>): World {
   const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
   if (bare) return controlPlane().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
@@ -35,7 +35,10 @@ function emptyWorld(exercise: Exercise, shape: Omit<ClusterShape, 'machines'>): 
   return settle(make({ ...shape, machines: nodes(workers) }), minutes(5))
 }
 
-/** The world in which the learner begins. Each manifest is applied when those before it have come to rest. `files` are the texts of the scene's manifests by their paths. */
+/**
+ * Builds the initial world. The cluster settles after each manifest. `files` maps the scene's manifest paths to their
+ * contents.
+ */
 export function beginExercise(
   exercise: Exercise,
   files: Readonly<Record<string, string>>,
@@ -53,7 +56,7 @@ export function beginExercise(
   return letAllHappen(opened, exercise.troubles)
 }
 
-/** Somebody was on the machines, and left no trace in the learner's terminal. What became of it is known two minutes later. */
+/** Runs the `onNodes` commands outside the user's terminal, then waits two minutes for their effects. */
 function afterVisits(world: World, { onNodes }: Exercise): World {
   const visits = Object.entries(onNodes)
   if (visits.length === 0) return world
@@ -64,7 +67,7 @@ function afterVisits(world: World, { onNodes }: Exercise): World {
   return run(visited, visited.now + minutes(2))
 }
 
-/** What the learner has answered in the terminal, with what was answered elsewhere. */
+/** Combines the answers from the terminal with those given elsewhere. */
 export function gradingOf(
   exercise: Exercise,
   beginning: World,

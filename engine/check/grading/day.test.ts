@@ -1,4 +1,4 @@
-/** People come, something goes wrong, and what they got is known in the end. */
+/** Background traffic measures availability during injected faults. */
 import { expect, test } from 'vitest'
 import { run } from '../../cluster/run.ts'
 import { minutes, seconds } from '../../std/time.ts'

@@ -1,6 +1,6 @@
 /**
- * What happens by itself while somebody works at an exercise: people come to a page all day long, and things go wrong. What the people got is
- * written down, so that a check can ask for it, and not for this or that object.
+ * Background activity during an exercise: client traffic and injected faults. Request results are recorded, so that a
+ * check can grade availability.
  */
 import { act } from '../../cluster/run.ts'
 import { HOME, newTerminal } from '../../cluster/terminal/terminal.ts'
@@ -15,7 +15,7 @@ import type { Unmet } from './grade.ts'
 
 const VISITORS = 'visitors'
 
-/** Each of them waits a second at most. */
+/** The traffic generator. Each request times out after one second. */
 function coming({ page, minutes, everySeconds }: Visitors): string {
   const count = Math.floor((minutes * 60) / everySeconds)
   return `for i in $(seq ${count}); do curl -fsm 1 ${page} > /dev/null && printf + || printf -; sleep ${everySeconds}; done > visits`
@@ -26,7 +26,7 @@ const withPerson = (world: World, name: string): World => withTerminal(world, na
 export const letVisitorsCome = (world: World, visitors: Visitors): World =>
   act(withPerson(world, VISITORS), { type: 'line/entered', terminal: VISITORS, line: coming(visitors) })
 
-/** Nobody can learn the hour by heart. */
+/** Random jitter makes the time of a fault unpredictable. */
 const LATER = minutes(1)
 
 function letHappen(world: World, trouble: Trouble, index: number): World {
@@ -46,7 +46,7 @@ function letHappen(world: World, trouble: Trouble, index: number): World {
 
 export const letAllHappen = (world: World, troubles: readonly Trouble[]): World => troubles.reduce(letHappen, world)
 
-/** Whether enough visitors got an answer, which is known when the last of them has left. */
+/** Checks the percentage of successful requests, which is final only when the traffic has ended. */
 export function unmetService(world: World, { served }: Extract<Check, { served: unknown }>): Unmet | undefined {
   const { shell, files } = terminalOf(world, VISITORS)
   const visits = getSorted(files, `${HOME}/visits`)?.text ?? ''

@@ -1,4 +1,4 @@
-/** What is wrong with an exercise is said with its place. */
+/** Errors in exercise.yaml name their field path. */
 import { expect, test } from 'vitest'
 import { readExercise } from './exercise.ts'
 

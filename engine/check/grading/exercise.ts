@@ -1,28 +1,28 @@
 /**
- * An exercise as data: the world it begins with, and the tasks in it, each with a check. It holds no prose; sentences are named by keys
- * that each language fills in.
+ * The format and parser of exercise.yaml: the initial world and the tasks with their checks. Messages are keys that
+ * each locale translates.
  *
- * Left out: variables that differ from learner to learner, forbidden commands, budgets.
+ * Left out: per-user variables, forbidden commands, budgets.
  */
 import { parseYaml } from '../../std/yaml.ts'
 import type { FaultKind } from '../spec/faults.ts'
 
 /** When a check must hold. */
 export type Mode =
-  /** Now; it may cease to. */
+  /** In the current state. */
   | 'level'
   /** At least once since the exercise began. */
   | 'edge'
-  /** In every state since then. */
+  /** In every state since the exercise began. */
   | 'always'
-  /** At last, in a copy of the world in which time runs on. */
+  /** At the end of a simulated run on a copy of the world. */
   | 'eventually'
-  /** At every moment in such a copy. */
+  /** At every sample of such a run. */
   | 'throughout'
-  /** The learner says it. */
+  /** The user submits an answer. */
   | 'answer'
 
-/** Which objects a check speaks about. */
+/** Selects the objects of a check. */
 export interface Subject {
   /** `pods`, `deployments.apps`; or `members.etcd`, see members.ts */
   readonly resource: string
@@ -31,13 +31,13 @@ export interface Subject {
   readonly labels?: Readonly<Record<string, string>>
 }
 
-/** Paths and what must stand there: a value, a text with `*`, `>=4`, `absent` or `present`. */
+/** Expected values by path: a value, a glob with `*`, `>=4`, `absent` or `present`. */
 export type Where = Readonly<Record<string, string | number | boolean>>
 
 export type Check =
   | { readonly object: Subject; readonly where?: Where; readonly says?: string }
   | { readonly absent: Subject; readonly where?: Where; readonly says?: string }
-  /** One of them was deleted. Only since the exercise began. */
+  /** A matching object was deleted since the exercise began. */
   | { readonly deleted: Subject; readonly where?: Where; readonly says?: string }
   | {
       readonly count: Subject
@@ -46,27 +46,33 @@ export type Check =
       readonly most?: number
       readonly says?: string
     }
-  /** What the learner must say: the value at a path of an object, or one of these texts. */
+  /** The expected answer: the value at a path of an object, or one of these strings. */
   | { readonly equals: Subject; readonly path: string; readonly says?: string }
   | { readonly oneOf: readonly string[]; readonly says?: string }
-  /** Whether somebody may do something (`list pods`, `update deployments.apps/scale`) in the namespace `default`, whoever was bound to what. */
+  /**
+   * Whether a user is authorized for an action (`list pods`, `update deployments.apps/scale`) in the namespace
+   * `default`.
+   */
   | { readonly can: string; readonly as: string; readonly not?: boolean; readonly says?: string }
-  /** Whether these Pods get an answer from a name and port (`api:80`); with `not`, whether a policy keeps them from it. */
+  /** Whether these Pods can connect to a host and port (`api:80`). With `not`, whether a NetworkPolicy blocks them. */
   | { readonly reach: string; readonly from: Omit<Subject, 'resource'>; readonly not?: boolean; readonly says?: string }
-  /** What somebody outside is shown who asks a Gateway or the Ingress controller for this: a text, and with https a certificate for the host. */
+  /**
+   * An external request through a Gateway or the Ingress controller must return this text and, for https, a certificate
+   * for the host.
+   */
   | {
       readonly visit: string
       readonly shows: string
       readonly headers?: Readonly<Record<string, string>>
       readonly says?: string
     }
-  /** What is printed, or with `not` is not, to somebody who types this line in a copy of the world. */
+  /** The output of this command, run in a copy of the world, must contain `shows` (or with `not`, must not). */
   | { readonly typed: string; readonly shows: string; readonly not?: boolean; readonly says?: string }
-  /** Whether the API server would take this object; with `not`, whether it refuses it, for a reason in which these words occur. */
+  /** The API server must accept this object. With `not`, it must reject it with a message that contains `shows`. */
   | { readonly admits: object; readonly not?: boolean; readonly shows?: string; readonly says?: string }
   /**
-   * Whether a check (`kind: Check`) in this file of the home directory finds something wrong with the manifests of another, or of each in a folder;
-   * with `not`, of none. It has so many runs, or as many as it says.
+   * The `kind: Check` in this file of the home directory must find a violation in the manifests at `in` (in each, for a
+   * folder), or with `not` in none. `runs` overrides its number of runs.
    */
   | {
       readonly finds: string
@@ -75,9 +81,9 @@ export type Check =
       readonly runs?: number
       readonly says?: string
     }
-  /** In every state no kubelet was newer than an API server. Only since the exercise began. */
+  /** No kubelet was newer than an API server since the exercise began. */
   | { readonly skew: 'kubelets'; readonly says?: string }
-  /** At least so many percent of the scene's visitors got an answer in the end. */
+  /** At least this percentage of the background requests succeeded. */
   | { readonly served: number; readonly says?: string }
   | { readonly all: readonly Check[] }
 
@@ -88,19 +94,19 @@ export interface Task {
   /** Tasks that must be met first. */
   readonly needs: readonly string[]
   readonly check: Check
-  /** For `eventually` and `throughout`: how many seconds go by in the copy, and what is typed there first. */
+  /** For `eventually` and `throughout`: the seconds to simulate, and a command to run first. */
   readonly within?: number
   readonly when?: string
 }
 
-/** People who come to a page one after another. */
+/** Background HTTP traffic to a URL. */
 export interface Visitors {
   readonly page: string
   readonly minutes: number
   readonly everySeconds: number
 }
 
-/** These strike whoever has the name, whatever else is so at the time. The others can be typed. */
+/** Faults that target a fixed name. Others can be injected with a command. */
 const FAULTS = [
   'NodeCrash',
   'KubeletCrash',
@@ -109,13 +115,13 @@ const FAULTS = [
   'WatchDelay',
 ] as const satisfies readonly FaultKind[]
 
-/** What somebody else types, or what happens to a machine or a part of the cluster: so many seconds from the beginning, or up to a minute later. */
+/** An injected command or fault. It starts `at` seconds into the exercise, plus up to a minute of jitter. */
 export type Trouble = { readonly at: number } & (
   | { readonly typed: string }
   | { readonly fault: (typeof FAULTS)[number]; readonly hits: string; readonly lasts: number }
 )
 
-/** What a question is worth in its exam, and the part of the exam it counts for: `networking`. */
+/** A question's points and its exam domain, such as `networking`. */
 export interface ExamQuestion {
   readonly domain: string
   readonly points: number
@@ -124,32 +130,32 @@ export interface ExamQuestion {
 export interface Exercise {
   readonly id: string
   readonly level: string
-  /** Questions of an exam have the level `exam`, and only they have this. */
+  /** Set if and only if the level is `exam`. */
   readonly exam?: ExamQuestion
   readonly minutes: number
   readonly nodes: number
-  /** Machines on which the control plane runs, besides the nodes; it runs beside all machines when there are none. */
+  /** The number of control plane machines. With 0, the control plane runs outside the machines. */
   readonly controlPlanes: number
-  /** Of such a control plane and of all nodes; the latest when empty. */
+  /** The Kubernetes version of those machines and of all nodes. Empty means the latest. */
   readonly version: string
-  /** No cluster yet, and one machine more, `cp-1`, on which there may be one. */
+  /** Starts without a cluster, with an extra machine `cp-1` for a control plane. */
   readonly bare: boolean
   readonly seed: number
-  /** Its machines are rented, and the cluster knows nothing of that yet. */
+  /** The machines are cloud instances, but the cluster has no cloud integration yet. */
   readonly cloud: boolean
   /** Installed before the scene: names in engine/cluster/presets/add-ons.ts. */
   readonly addOns: readonly string[]
-  /** Paths of manifests below the exercise's folder, applied before the learner begins. */
+  /** Manifests in the exercise's folder, applied before the user starts. */
   readonly scene: readonly string[]
-  /** What somebody did on machines before the learner came: command lines, by the node's name. */
+  /** Setup commands by node name. */
   readonly onNodes: Readonly<Record<string, string>>
-  /** What somebody typed last, in a terminal of their own; nothing when empty. */
+  /** A final setup command, run in a separate terminal. May be empty. */
   readonly typed: string
-  /** Who comes to a page while the learner is at work. */
+  /** Background traffic during the exercise. */
   readonly visitors?: Visitors
-  /** What goes wrong in the meantime. */
+  /** Faults and commands injected during the exercise. */
   readonly troubles: readonly Trouble[]
-  /** What must hold of the scene, or it is not what the prose says. */
+  /** Checks that verify that the scene matches its description. */
   readonly holds: readonly Check[]
   readonly tasks: readonly Task[]
 }
@@ -179,10 +185,10 @@ const CHECKS = [
   'all',
 ]
 
-/** They speak of something else than one object. */
+/** Checks that have no object selector. */
 const WITHOUT_SUBJECT = ['oneOf', 'can', 'visit', 'typed', 'admits', 'finds', 'skew', 'served']
 
-/** Thrown inside this file only. */
+/** Thrown and caught within this file. */
 const wrong = (place: string, what: string): { readonly exercise: string } => ({ exercise: `${place}: ${what}` })
 
 function checkOf(value: unknown, place: string): Check {
@@ -290,7 +296,7 @@ function exerciseOf(value: unknown): Exercise {
   }
 }
 
-/** Reads `exercise.yaml`; a sentence with the place when it is wrong. */
+/** Parses `exercise.yaml`. Returns an error message with the field path if it is invalid. */
 export function readExercise(text: string): Exercise | string {
   const parsed = parseYaml(text)
   if (!parsed.ok) return `line ${parsed.problem.line}: ${parsed.problem.message}`

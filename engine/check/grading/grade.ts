@@ -1,9 +1,8 @@
 /**
- * How far a learner has come: each task's check, asked of the world as it is, of everything that happened since the exercise began, of a
- * copy in which time runs on, or of what the learner says. A check answers why not, with names from the
- * learner's own cluster.
+ * Grades an exercise. Each task's check runs against the current state, the change history, a simulated future or the
+ * user's answer. A failure names objects from the user's cluster.
  *
- * Left out: checks over seeds (`for every seed`); the past beyond the store's history of changes.
+ * Left out: checks over several seeds; history that the store has compacted.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
@@ -30,7 +29,7 @@ import { unmetAdmission, unmetInTheEnd, unmetThroughout, unmetTyped } from './wh
 
 const checks = part<typeof import('../spec/command.ts')>('checks')
 
-/** Why a check does not hold: the key of a sentence, and what to fill into it. */
+/** A failed check: `says` is a message key and `facts` holds its arguments. */
 export interface Unmet {
   readonly says: string
   readonly facts: Readonly<Record<string, string>>
@@ -47,8 +46,6 @@ export interface Graded {
   readonly score: { readonly got: number; readonly of: number }
   readonly done: boolean
 }
-
-// ---- what a check says of objects ---------------------------------------------------------------------
 
 /** A key, an index, or the element of a list in which a field has a value. */
 type Step = string | number | { readonly field: string; readonly value: string }
@@ -116,8 +113,6 @@ const subjectName = ({ resource, name, labels }: Subject): string =>
     .map(([key, value]) => `${key}=${value}`)
     .join(',')}`
 
-// ---- sentences ---------------------------------------------------------------------------------------------
-
 function missing(world: World, subject: Subject): Unmet {
   const { namespace = 'default' } = subject
   const nearest = listObjects(storeOf(world), subject.resource)
@@ -140,8 +135,6 @@ function unlike(object: KubeObject, where: Where): Unmet {
 
 const named = (unmet: Unmet | undefined, says: string | undefined): Unmet | undefined =>
   unmet && says !== undefined ? { says, facts: unmet.facts } : unmet
-
-// ---- checks ------------------------------------------------------------------------------------------------
 
 function unmetNow(world: World, check: Check): Unmet | undefined {
   if ('all' in check) return check.all.map((part) => unmetNow(world, part)).find((unmet) => unmet !== undefined)
@@ -173,7 +166,7 @@ function unmetAbsence(world: World, subject: Subject, where: Where): Unmet | und
   return there && { says: 'still-there', facts: { object: there.metadata.name } }
 }
 
-/** The API server's own judgement of who may do what. */
+/** Uses the API server's authorizer. */
 function unmetRight(world: World, { can, as, not = false }: Extract<Check, { can: unknown }>): Unmet | undefined {
   const [, verb = '', resource = '', group = '', subresource = ''] =
     /^(\w+) (\w+)(?:\.([^/]+))?(?:\/(\w+))?$/.exec(can) ?? []
@@ -183,7 +176,7 @@ function unmetRight(world: World, { can, as, not = false }: Extract<Check, { can
   return { says: not ? 'may' : 'may-not', facts: { who: as.replace(/^.*:/, ''), what: can } }
 }
 
-/** The first of the Pods that does not fare as it should. */
+/** Reports the first Pod whose connectivity is wrong. */
 function unmetWay(world: World, check: Extract<Check, { reach: unknown }>): Unmet | undefined {
   const subject = { ...check.from, resource: 'pods' }
   const pods = objectsOf(world, subject) as readonly Pod[]
@@ -216,7 +209,7 @@ function satisfiedBy(change: LoggedChange, check: Check): boolean {
 const matches = (object: KubeObject | undefined, subject: Subject, where: Where = {}): boolean =>
   object !== undefined && isSubject(object, subject) && failing(object, where).length === 0
 
-/** Parts of a check may have held at different moments. */
+/** The parts of an `all` check may have held at different times. */
 function unmetEver(world: World, changes: readonly LoggedChange[], check: Check): Unmet | undefined {
   if ('all' in check)
     return check.all.map((part) => unmetEver(world, changes, part)).find((unmet) => unmet !== undefined)
@@ -226,7 +219,7 @@ function unmetEver(world: World, changes: readonly LoggedChange[], check: Check)
   return unmetNow(world, check)
 }
 
-/** The first state since the beginning in which it did not hold. */
+/** Reports the first change that violated the check. */
 function unmetAlways(changes: readonly LoggedChange[], check: Check): Unmet | undefined {
   if ('all' in check) return check.all.map((part) => unmetAlways(changes, part)).find((unmet) => unmet !== undefined)
   if ('skew' in check) return named(unmetSkew(changes), check.says)
@@ -241,7 +234,7 @@ function unmetAlways(changes: readonly LoggedChange[], check: Check): Unmet | un
 
 const sameAnswer = (said: string, wanted: string): boolean => said.trim().toLowerCase() === wanted.trim().toLowerCase()
 
-/** An answer about an object counts if it was true at any time: the object may be gone by now. */
+/** An answer about an object counts if it was true at any time, because the object may have been deleted. */
 function unmetAnswer(
   world: World,
   changes: readonly LoggedChange[],
@@ -267,7 +260,7 @@ function unmetAnswer(
 }
 
 export interface Grading {
-  /** The revision at which the learner began. */
+  /** The revision at which the user started. */
   readonly since: number
   readonly answers: Readonly<Record<string, string>>
 }
@@ -294,7 +287,6 @@ function unmetTask(
   }
 }
 
-/** Grades a world that began as the exercise's own. */
 export function gradeWorld(exercise: Exercise, world: World, { since, answers }: Grading): Graded {
   const store = storeOf(world)
   const changes = changesSince(store, Math.max(since, compactedTo(store))) ?? []
@@ -317,6 +309,6 @@ export function gradeWorld(exercise: Exercise, world: World, { since, answers }:
   return { tasks, score, done: met.size === tasks.length }
 }
 
-/** Whether the scene is what the prose says it is; why not, otherwise. */
+/** Verifies the scene's `holds` checks and returns the first failure. */
 export const sceneProblem = (exercise: Exercise, world: World): Unmet | undefined =>
   exercise.holds.map((check) => unmetNow(world, check)).find((unmet) => unmet !== undefined)

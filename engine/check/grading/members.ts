@@ -1,6 +1,6 @@
 /**
- * The members of etcd as checks speak of them: like objects, though no API server knows them. A check asks for `members.etcd`, by name or by
- * the label `role`.
+ * Presents etcd members to checks as pseudo-objects of the resource `members.etcd`, selected by name or by the label
+ * `role`.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
@@ -10,7 +10,7 @@ import { getSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
 
 export const MEMBERS = 'members.etcd'
 
-/** What people keep there, as this member has it. */
+/** User-written keys, as stored on this member. */
 function keysOf({ controlPlane }: World, member: string): Readonly<Record<string, string>> {
   const own = controlPlane?.keys && getSorted(controlPlane.keys, member)
   return own ? Object.fromEntries(sortedEntries(own).map(([key, { value }]) => [key, value])) : {}

@@ -1,4 +1,4 @@
-/** Who reaches whom, asked the way a program would: by name, over the wires and rules of the learner's own cluster. */
+/** Connectivity checks from a Pod, through the cluster's simulated DNS and network. */
 import type { Pod, Service } from '../../api/types.generated.ts'
 import { findAddress, isAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -9,7 +9,7 @@ import type { Unmet } from './grade.ts'
 
 type Reach = Extract<Check, { reach: unknown }>
 
-/** What a name stands for to whoever is in a namespace, also if they may not ask the name server. */
+/** Resolves a Service name from the store, even if DNS is blocked. */
 export function addressOf(world: World, from: string, host: string): string | undefined {
   if (isAddress(host)) return host
   const [name, namespace = from] = host.split('.')
@@ -17,7 +17,9 @@ export function addressOf(world: World, from: string, host: string): string | un
   return service?.spec.clusterIP
 }
 
-/** Why one Pod does not reach it; or, with `not`, why nobody keeps the Pod from it. A server that is missing keeps nobody from anything. */
+/**
+ * Checks that a Pod can connect. With `not`, the packets must be dropped; a missing server does not count as blocked.
+ */
 export function unmetReach(world: World, pod: Pod, { reach, not = false }: Reach): Unmet | undefined {
   const [host = '', port = ''] = reach.split(':')
   const facts = { who: pod.metadata.name, what: reach }

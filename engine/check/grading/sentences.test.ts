@@ -1,4 +1,4 @@
-/** What is said to a learner has no holes in it. */
+/** Messages never contain unfilled placeholders. */
 import { expect, test } from 'vitest'
 import { sentence } from './sentences.ts'
 

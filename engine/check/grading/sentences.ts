@@ -1,4 +1,4 @@
-/** What a check says when it is not met, in the languages of the course. An exercise's own prose may say it better, under the same key. */
+/** The default messages of failed checks, by locale. An exercise can override a message under the same key. */
 export type Locale = 'en' | 'zh-cn'
 
 export const SENTENCES: Readonly<Record<Locale, Readonly<Record<string, string>>>> = {
@@ -64,8 +64,8 @@ const fill = (text: string, facts: Readonly<Record<string, string>>): string =>
   text.replace(/\{(\w+)\}/g, (whole, name) => facts[name] ?? whole)
 
 /**
- * A sentence with its facts filled in; own sentences come before the common ones. What an own sentence tells about a field cannot be told of an
- * object that is missing: then that is said.
+ * Formats a message, preferring the exercise's own. If the object is missing and placeholders remain, the not-found
+ * message is used.
  */
 export function sentence(
   says: string,

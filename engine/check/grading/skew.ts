@@ -1,5 +1,5 @@
 /**
- * Whether a kubelet was ever newer than an API server that it might have asked. The other way round is allowed, by three minor versions.
+ * Checks the version skew policy: a kubelet must never be newer than the API server.
  *
  * Upstream: the version skew policy
  */
@@ -10,14 +10,16 @@ import type { Unmet } from './grade.ts'
 
 const kubeletOf = (node: unknown): string => (node as Node | undefined)?.status?.nodeInfo?.kubeletVersion ?? ''
 
-/** The version of an API server by the Pod that shows it; empty for other objects. */
+/** The version of a kube-apiserver mirror Pod. Empty for other objects. */
 function serverOf(pod: unknown): string {
   const { metadata, spec } = (pod ?? {}) as Partial<Pod>
   if (metadata?.labels?.component !== 'kube-apiserver') return ''
   return /:(v\d+\.\d+\.\d+)$/.exec(spec?.containers[0]?.image ?? '')?.[1] ?? ''
 }
 
-/** Of the API servers as they were after so many changes: what was shown last, or else what was to be shown next. */
+/**
+ * The API server version after `count` changes, from the last write before that point or else the first one after it.
+ */
 function serversAt(changes: readonly LoggedChange[], count: number): string {
   const last = changes.slice(0, count).findLast(({ after }) => serverOf(after))
   return serverOf(last?.after) || serverOf(changes.slice(count).find(({ before }) => serverOf(before))?.before)

@@ -1,4 +1,4 @@
-/** What somebody on the street is shown: a request from outside to the first Gateway, or to the Ingress controller, as a browser would send it. */
+/** Checks an external HTTP request to the first Gateway or to the Ingress controller. */
 import { fetchFrom } from '../../cluster/outside.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { GATEWAYS, type Gateway } from '../../controllers/gateway/objects.ts'
@@ -12,10 +12,10 @@ import type { Unmet } from './grade.ts'
 
 type Visit = Extract<Check, { visit: unknown }>
 
-/** Where the add-on's Service opens a port on each node. */
+/** The node ports of the Ingress add-on's Service. */
 const PORTS = { http: 30080, https: 30443 }
 
-/** Where somebody knocks who has looked up the name. */
+/** The address and port that an external client connects to. */
 function doorOf(world: World, { port, isSecure }: Url): { readonly address: string; readonly port: number } {
   const [gateway] = listObjects(storeOf(world), GATEWAYS) as readonly Gateway[]
   if (gateway) return { address: gateway.status?.addresses?.[0]?.value ?? '0.0.0.0', port }

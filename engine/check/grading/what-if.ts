@@ -1,6 +1,6 @@
 /**
- * What would happen if somebody did something now: a copy of the world in which a line is typed and time runs on, while the learner's own
- * stays as it is. So a check can ask for more than the state of things: whether a rollout hurts, or what is left when a machine dies.
+ * Checks that run a command and advance time in a copy of the world, leaving the user's unchanged. They can test, for
+ * example, whether a rollout causes downtime or an app survives a node failure.
  */
 import { act, run, runUntil } from '../../cluster/run.ts'
 import { HOME, isAtPrompt, newTerminal } from '../../cluster/terminal/terminal.ts'
@@ -14,7 +14,7 @@ const TERMINAL = 'what-if'
 
 const KUBECONFIG = `${HOME}/.kube/config`
 
-/** A terminal of its own, with the learner's files: the learner's may be busy, or look at another namespace. */
+/** A separate terminal with the user's files. The user's own may be busy or use another namespace. */
 function withOwnTerminal(world: World): World {
   const fresh = newTerminal()
   const { files } = terminalOf(world, 'main')
@@ -27,7 +27,7 @@ function withOwnTerminal(world: World): World {
 const typing = (world: World, line: string): World =>
   act(withOwnTerminal(world), { type: 'line/entered', terminal: TERMINAL, line })
 
-/** How often somebody looks, or sends a request. */
+/** The sampling interval in milliseconds. */
 const BETWEEN_LOOKS = 200
 
 const WAITS = 60
@@ -38,14 +38,14 @@ const begun = (world: World, { when }: Task): World => (when === undefined ? wor
 
 const endOf = (world: World, { within = WAITS }: Task): number => world.now + seconds(within)
 
-/** What does not hold yet when the time is over. */
+/** The check must hold when the time is up. */
 export function unmetInTheEnd(world: World, task: Task, ask: Ask): Unmet | undefined {
   const now = ask(world)
   if (!now && task.when === undefined) return undefined
   return ask(run(begun(world, task), endOf(world, task)))
 }
 
-/** What ceases to hold in the meantime, however shortly. */
+/** The check must hold at every sample. */
 export function unmetThroughout(world: World, task: Task, ask: Ask): Unmet | undefined {
   let copy = begun(world, task)
   for (const end = endOf(world, task); copy.now < end; copy = run(copy, copy.now + BETWEEN_LOOKS)) {
@@ -57,13 +57,13 @@ export function unmetThroughout(world: World, task: Task, ask: Ask): Unmet | und
 
 const PATIENCE = seconds(30)
 
-/** Somebody else types a line, and waits for it to end. */
+/** Runs a command in the separate terminal and waits for it to finish. */
 export function typedElsewhere(world: World, line: string, patience = PATIENCE): World {
   const asked = typing(world, line)
   return runUntil(asked, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), asked.now + patience)
 }
 
-/** What somebody reads who types this line. */
+/** The output of a command. */
 function readingOf(world: World, line: string): string {
   return sortedValues(terminalOf(typedElsewhere(world, line), TERMINAL).printed)
     .filter(({ stream }) => stream !== 'typed')
@@ -83,7 +83,7 @@ export function unmetTyped(
   return { says: 'prints-else', facts: { what: typed, wanted: shows, text: text.slice(-FEW_WORDS) || '–' } }
 }
 
-/** Asked with a dry run, so that nothing is left of it. */
+/** Uses a server-side dry run. */
 export function unmetAdmission(
   world: World,
   { admits, not = false, shows = '' }: Extract<Check, { admits: unknown }>,

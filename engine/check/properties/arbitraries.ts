@@ -1,6 +1,6 @@
 /**
- * What may happen in a search: parts of the cluster that break and heal, and a person who changes their mind. Each kind of deed has a
- * weight, so that faults and wishes meet often enough to get in each other's way.
+ * fast-check generators for the actions of a search: faults, recoveries and kubectl commands. They are weighted so that
+ * faults and user changes often overlap.
  */
 import fc from 'fast-check'
 import { COHORTS } from '../../cluster/announce.ts'
@@ -8,15 +8,15 @@ import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 
-/** Whom and what deeds may be about. */
+/** The targets available to actions. */
 export interface Scene {
   readonly controllers: readonly string[]
   readonly cohorts: readonly string[]
   readonly machines: readonly string[]
-  /** Names of Deployments in the namespace `default`, each with a manifest in the home directory that is called like it. */
+  /** Deployments in the namespace `default`. Each has a manifest of the same name in the home directory. */
   readonly deployments: readonly string[]
   readonly terminal: string
-  /** Whether somebody rents out the machines. */
+  /** Whether the machines are cloud instances. */
   readonly inCloud: boolean
 }
 
@@ -35,7 +35,7 @@ const LONGEST_RESTART = 20_000
 const MOST_REQUESTS = 3
 const MOST_WRITES = 6
 
-/** Half of them between two writes: what was begun there is never ended by the one who began it. */
+/** About half of the crashes happen between two writes, interrupting a plan. */
 const crashes = ({ controllers, machines }: Scene): Deeds =>
   fc
     .record({
@@ -80,7 +80,7 @@ const links = ({ machines }: Scene): Deeds =>
 
 const SLOWEST_BALANCER = 180_000
 
-/** What can happen at the provider: nobody gives machines back here, for then nothing would be left in the end. */
+/** Cloud provider faults. Instances are never deleted, because the cluster could not recover. */
 const troublesOfCloud = ({ machines }: Scene): Deeds =>
   fc
     .oneof(
@@ -91,14 +91,12 @@ const troublesOfCloud = ({ machines }: Scene): Deeds =>
     )
     .map((deed) => ({ type: 'cloud/touched', deed }))
 
-// ---- a person ----
-
 const IMAGES = ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']
 const MOST_REPLICAS = 5
 
 const balanced = (service: string): string => `kubectl patch service ${service} -p '{"spec":{"type":"LoadBalancer"}}'`
 
-/** Lines as a person types them. What may take long goes on beside the prompt. */
+/** kubectl commands. Long-running ones run in the background. */
 function lines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> {
   const deployment = fc.constantFrom(...deployments)
   const machine = fc.constantFrom(...machines)
@@ -139,7 +137,6 @@ function lines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> 
 const typed = (scene: Scene): Deeds =>
   lines(scene).map((line) => ({ type: 'line/entered', terminal: scene.terminal, line }))
 
-/** Everything that may happen, by weight. */
 export const deedsIn = (scene: Scene): Deeds =>
   fc.oneof(
     { weight: 6, arbitrary: typed(scene) },
@@ -151,7 +148,7 @@ export const deedsIn = (scene: Scene): Deeds =>
     ...(scene.machines.length > 1 ? [{ weight: 1, arbitrary: links(scene) }] : []),
   )
 
-/** How the second phase begins: what broke is mended, and a person takes back what would stand in the way. */
+/** Starts the recovery phase: heals all faults, interrupts the terminal and uncordons the nodes. */
 export const calmIn = ({ machines, terminal }: Scene): readonly Fact[] => [
   { type: 'calm/restored' },
   { type: 'key/pressed', terminal, press: 'interrupt' },

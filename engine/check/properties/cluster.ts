@@ -1,4 +1,4 @@
-/** What is true of the cluster as a whole, whatever is in it; and the list of every property there is. */
+/** Cluster-wide invariants and liveness properties, and the list of all built-in properties. */
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'

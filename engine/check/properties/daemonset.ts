@@ -1,4 +1,4 @@
-/** What is true of DaemonSets in every cluster that works. */
+/** Liveness properties of DaemonSets. */
 import type { DaemonSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { fitness, targetOf } from '../../controllers/daemon/daemon-pod.ts'

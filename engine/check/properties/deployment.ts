@@ -1,4 +1,4 @@
-/** What is true of Deployments in every cluster that works. */
+/** Invariants and liveness properties of Deployments. */
 import type { Deployment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'

@@ -1,4 +1,4 @@
-/** What is true of EndpointSlices in every cluster that works. */
+/** Invariants and liveness properties of EndpointSlices. */
 import type { EndpointSlice, Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'

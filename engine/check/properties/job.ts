@@ -1,4 +1,4 @@
-/** What is true of Jobs in every cluster that works. */
+/** Invariants of Jobs. */
 import type { Job, Pod } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { isFinishedJob, isTracked } from '../../controllers/job/job.ts'

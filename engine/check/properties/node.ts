@@ -1,4 +1,4 @@
-/** What is true of machines and of the network between them, whatever the API objects say. */
+/** Properties of the actual state of machines and their network, independent of what the API reports. */
 import type { Pod, Service } from '../../api/types.generated.ts'
 import { machinesOf } from '../../cluster/network.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
@@ -12,13 +12,13 @@ import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
 import { always, eventually, type Property, sometimes, type Violation } from './property.ts'
 
-/** What rests is not woken for it. */
+/** Reads compact Pod state without expanding it. */
 const runningNames = (kept: KeptPod): readonly string[] =>
   containersIn(kept)
     .filter(({ state }) => state === 'running')
     .map(({ name }) => name)
 
-/** A container that runs a second time for the Pod. */
+/** The name of a container that has two running instances. */
 function runningTwice(world: World, pod: Pod): string | undefined {
   const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
   const kept = machine && getSorted(machine.pods, uidOnMachine(pod))

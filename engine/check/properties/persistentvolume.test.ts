@@ -5,7 +5,7 @@ import { listObjects } from '../../etcd/store.ts'
 import { cluster } from '../../index.ts'
 import { persistentVolumeProperties } from './persistentvolume.ts'
 
-/** The last of them. */
+/** The single-attachment property. */
 const oneWriter = persistentVolumeProperties.at(-1) as {
   readonly broken: (object: KubeObject, world: World) => string | undefined
 }

@@ -1,4 +1,4 @@
-/** What is true of PersistentVolumes in every cluster that works. */
+/** Invariants of PersistentVolumes and their attachments. */
 import type { PersistentVolume, PersistentVolumeClaim, VolumeAttachment } from '../../api/types.generated.ts'
 import { storeOf } from '../../cluster/world.ts'
 import { getObject, objectsByIndex } from '../../etcd/store.ts'

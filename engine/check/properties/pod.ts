@@ -1,4 +1,4 @@
-/** What is true of Pods in every cluster that works. */
+/** Invariants and liveness properties of Pods. */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
@@ -17,14 +17,14 @@ const milli = (text: string): number => {
   return quantity ? milliValueOfQuantity(quantity) : 0
 }
 
-/** Requests in thousandths of a CPU: the containers' together. */
+/** The sum of the containers' CPU requests, in millicores. */
 const requestedCpu = remembered(({ containers }: Pod['spec']): number =>
   containers.reduce((sum, { resources }) => sum + milli(resources?.requests?.['cpu'] ?? '0'), 0),
 )
 
 let last: { readonly store: Store; readonly node: string; readonly pods: readonly Pod[] } | undefined
 
-/** The Pods on a node that are not over. Several properties ask for them one after another. */
+/** The non-terminal Pods on a node. The last result is cached, because several properties need it in turn. */
 function podsOn(world: World, node: string): readonly Pod[] {
   const store = storeOf(world)
   if (last?.store === store && last.node === node) return last.pods
@@ -33,7 +33,6 @@ function podsOn(world: World, node: string): readonly Pod[] {
   return pods
 }
 
-/** What the node of a Pod has to give of a resource. */
 function roomFor({ spec }: Pod, world: World, resource: string): string | undefined {
   const node = spec.nodeName ? getObject(storeOf(world), 'nodes', spec.nodeName) : undefined
   return (node as Node | undefined)?.status?.allocatable?.[resource]
@@ -55,7 +54,6 @@ function overcrowded(pod: Pod, world: World): string | undefined {
   return length > Number(most) ? `node ${name} has ${length} Pods and allows ${most}` : undefined
 }
 
-/** Another Pod on the Pod network with the same address. */
 function twinOf({ metadata, spec, status }: Pod, world: World): Pod | undefined {
   if (!status?.podIP || spec.hostNetwork || !spec.nodeName) return undefined
   return podsOn(world, spec.nodeName).find(

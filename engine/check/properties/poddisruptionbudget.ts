@@ -1,4 +1,4 @@
-/** What is true of PodDisruptionBudgets in every cluster that works. */
+/** Invariants of PodDisruptionBudgets. */
 import type { PodDisruptionBudget } from '../../api/types.generated.ts'
 import { always, type Property } from './property.ts'
 

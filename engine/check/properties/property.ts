@@ -1,8 +1,8 @@
 /**
- * A property: a sentence about every cluster that works, with the reason why it must hold. The same properties are the tests, the graders,
- * the checks of people's own manifests and the live display.
+ * Properties that every working cluster must satisfy, each with a rationale. Tests, graders, manifest checks and the
+ * live display all use them.
  *
- * Most speak about one object at a time, so that after each fact only what changed is looked at.
+ * Most are defined per object, so that only changed objects are checked after each fact.
  */
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Fact } from '../../cluster/fact.ts'
@@ -14,7 +14,7 @@ import type { Millis } from '../../std/time.ts'
 export interface Violation {
   /** `Pod default/web-1` */
   readonly object: string
-  /** What is wrong with it, for a person. */
+  /** A human-readable description. */
   readonly says: string
 }
 
@@ -22,16 +22,16 @@ interface Sentence {
   readonly because: string
 }
 
-/** Holds in every state. Looked at for each object of the resource that changes. */
+/** An invariant. It is checked for each changed object of the resource. */
 export interface Always extends Sentence {
   readonly always: string
   readonly of: ResourceName
-  /** What of the object it goes by, if not by all: it is not asked again as long as that is the same. */
+  /** The part of the object that the invariant depends on. The check is skipped while it is reference-equal. */
   readonly goesBy?: (object: KubeObject) => unknown
   readonly broken: (object: KubeObject, world: World) => string | undefined
 }
 
-/** Holds of every write. */
+/** A property of every write. */
 export interface EachStep extends Sentence {
   readonly eachStep: string
   /** Only writes of this resource; all when absent. */
@@ -39,17 +39,17 @@ export interface EachStep extends Sentence {
   readonly broken: (change: LoggedChange, world: World, fact: Fact) => string | undefined
 }
 
-/** Holds again, some time after the faults have stopped. */
+/** A liveness property: it holds again within a deadline after faults stop. */
 export interface Eventually extends Sentence {
   readonly eventually: string
   readonly within: Millis
   readonly broken: (world: World) => readonly Violation[]
 }
 
-/** The search has been there. A search that never drained a node has not searched. */
+/** A coverage property: the search reached this situation at least once. */
 export interface Sometimes extends Sentence {
   readonly sometimes: string
-  /** It shows in writes of this resource alone; in any when absent. */
+  /** Only writes of this resource; all when absent. */
   readonly of?: ResourceName
   readonly seen: (change: LoggedChange, world: World) => boolean
 }
@@ -91,14 +91,14 @@ export interface Broken extends Violation {
 
 export const nameOfObject = (kind: string, key: string): string => `${kind} ${key}`
 
-/** What is asked when an object of some resource was written. */
+/** The properties to check after a write to one resource. */
 export interface Questions {
   readonly always: readonly Always[]
   readonly eachStep: readonly EachStep[]
   readonly sometimes: readonly Sometimes[]
 }
 
-/** Properties sorted by what they look at, so that a change asks only those which it concerns. */
+/** Properties indexed by resource, so that a change checks only the relevant ones. */
 export interface Watchlist {
   readonly about: (resource: ResourceName) => Questions
   readonly eventually: readonly Eventually[]

@@ -1,4 +1,4 @@
-/** What is true of ReplicaSets in every cluster that works. */
+/** Invariants and liveness properties of ReplicaSets. */
 import type { Pod, ReplicaSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { changesSince, compactedTo, getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
@@ -16,7 +16,7 @@ function unlikeWanted(world: World, replicaSet: ReplicaSet): readonly Violation[
   return count === wanted ? [] : [{ object, says: `it wants ${wanted} Pods and has ${count}` }]
 }
 
-/** A plan may have been made when more were wanted: as many as any version that is remembered asked for, or had. */
+/** The highest replica count in the retained history, because a plan may date from before a scale-down. */
 function mostAsked(world: World, { metadata, spec, status }: ReplicaSet): number {
   const key = `${metadata.namespace}/${metadata.name}`
   const versions = (changesSince(storeOf(world), compactedTo(storeOf(world))) ?? [])

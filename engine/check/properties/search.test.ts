@@ -1,6 +1,6 @@
 /**
- * The search itself is put to the test: a controller that forgets its own writes is let loose in a cluster that is otherwise whole, and
- * the search must find what comes of it and make it small.
+ * Tests the search with a ReplicaSet controller that ignores its own writes. The search must find the bug and shrink
+ * the counterexample.
  */
 import { expect, test, vi } from 'vitest'
 import type { KubeObject } from '../../api/object.ts'
@@ -18,7 +18,7 @@ import '../../parts/index.ts'
 
 const broken = vi.hoisted(() => ({ forgets: false }))
 
-/** Pods are not counted before they have a node: what the controller has just made is forgotten, and made again. */
+/** Hides unscheduled Pods from the controller, so that it creates duplicates. */
 vi.mock('../../controllers/replicaset/controller.ts', async (original) => {
   const whole = await original<typeof import('../../controllers/replicaset/controller.ts')>()
   const real = whole.replicaSetController

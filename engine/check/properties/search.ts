@@ -1,8 +1,8 @@
 /**
- * The search: draws what goes wrong and when, lets the world run under the eyes of properties, then lets everything heal and asks
- * whether the cluster recovers. What it finds it makes as small as it can, and prints so that it can be played again.
+ * Randomised fault search. Each run injects random actions while checking invariants, then heals all faults and checks
+ * that the cluster recovers. A counterexample is shrunk and printed for replay.
  *
- * Left out: exhaustive exploration of a small world; it draws, it does not enumerate.
+ * Left out: exhaustive state exploration.
  */
 import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
@@ -12,7 +12,7 @@ import type { Broken, Property, Watchlist } from './property.ts'
 import { watchlist } from './property.ts'
 import { actWatched, beginWatch, notYet, runWatched, type Watched } from './watch.ts'
 
-/** Something that is done, so long after what was done before it. */
+/** An action and its delay after the previous one. */
 export interface PlannedDeed {
   readonly after: Millis
   readonly fact: Fact
@@ -21,23 +21,23 @@ export interface PlannedDeed {
 export type Plan = readonly PlannedDeed[]
 
 export interface SearchTask {
-  /** The world at the beginning, for a seed. */
+  /** Builds the initial world for a seed. */
   readonly begin: (seed: number) => World
   readonly properties: readonly Property[]
-  /** What may go wrong, or be asked for, in this world. */
+  /** The generator of faults and user actions. */
   readonly deeds: fc.Arbitrary<Fact>
-  /** What begins the second phase, in which nothing breaks any more; everything is mended when not given. */
+  /** The facts that start the recovery phase. By default all faults are healed. */
   readonly calm?: readonly Fact[]
   readonly mostDeeds?: number
   readonly runs: number
   readonly seed: number
-  /** Seeds of worlds are below this; any when absent. */
+  /** An exclusive upper bound on world seeds. */
   readonly worlds?: number
-  /** How many plans are tried to make a violation smaller: each is a whole run. */
+  /** The maximum number of shrink attempts. Each is a full run. */
   readonly mostShrinks?: number
-  /** Told after each run, of which there may be more than asked for when a violation is made small. */
+  /** Called after each run, including shrink runs. */
   readonly onRun?: (runs: number) => void
-  /** The longest pause between two deeds. */
+  /** The usual maximum delay between actions. Some delays are up to 20 times longer. */
   readonly pause?: Millis
 }
 
@@ -45,7 +45,7 @@ export interface Found {
   readonly seed: number
   readonly plan: Plan
   readonly broken: readonly Broken[]
-  /** How many smaller plans were tried. */
+  /** The number of shrink steps. */
   readonly shrinks: number
 }
 
@@ -57,13 +57,12 @@ export interface SearchReport {
   readonly seen: Readonly<Record<string, number>>
 }
 
-/** Everything is mended. */
 const CALM: readonly Fact[] = [{ type: 'calm/restored' }]
 
-/** How long the cluster is given when all is calm: the longest `within`. */
+/** The recovery deadline: the longest `within`. */
 const calmFor = (list: Watchlist): Millis => Math.max(minutes(1), ...list.eventually.map(({ within }) => within))
 
-/** One run: deeds, then calm, then what must hold eventually. */
+/** One run: the actions, then recovery and the liveness properties. */
 export function play(list: Watchlist, world: World, plan: Plan, calm: readonly Fact[] = CALM): Watched {
   let watched = beginWatch(world)
   for (const { after, fact } of plan) {
@@ -83,7 +82,7 @@ const CARRIED_OUT = {
   because: 'an exception is a bug in the engine, and this plan reproduces it',
 }
 
-/** What throws is a violation like any other. */
+/** An exception is reported as a violation. */
 function playSafely(list: Watchlist, world: World, plan: Plan, calm?: readonly Fact[]): Watched {
   try {
     return play(list, world, plan, calm)
@@ -93,7 +92,7 @@ function playSafely(list: Watchlist, world: World, plan: Plan, calm?: readonly F
   }
 }
 
-/** Looks again and again, because the cluster may be whole long before the time is up. */
+/** Polls, because the cluster may recover long before the deadline. */
 function recover(list: Watchlist, watched: Watched): Watched {
   const end = watched.world.now + calmFor(list)
   let state = watched
@@ -105,7 +104,9 @@ function recover(list: Watchlist, watched: Watched): Watched {
   return state
 }
 
-/** Mostly short, because trouble comes of things that meet; often enough long, so that a lease expires or a rollout ends between. */
+/**
+ * Most delays are short, so that actions overlap. Some are long enough for a lease to expire or a rollout to finish.
+ */
 const pauses = (pause: Millis): fc.Arbitrary<Millis> =>
   fc.oneof({ weight: 3, arbitrary: fc.nat(pause) }, { weight: 1, arbitrary: fc.nat(pause * LONG_PAUSE) })
 
@@ -143,7 +144,6 @@ export function search(task: SearchTask): SearchReport {
   return { runs, facts, seen, found: { seed, plan, broken, shrinks: details.numShrinks } }
 }
 
-/** A found violation as one reads it. */
 export function tell({ seed, plan, broken }: Found): string {
   const deeds = plan.map(({ after, fact }) => `  +${after}ms  ${JSON.stringify(fact)}`)
   const why = broken

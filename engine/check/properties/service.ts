@@ -1,4 +1,4 @@
-/** What is true of Services in every cloud that works. */
+/** Liveness properties of LoadBalancer Services in a cloud. */
 import type { Service } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'

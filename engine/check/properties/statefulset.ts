@@ -1,4 +1,4 @@
-/** What is true of StatefulSets in every cluster that works. */
+/** Liveness properties of StatefulSets. */
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { isInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
@@ -7,7 +7,7 @@ import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
 import { eventually, type Property, type Violation } from './property.ts'
 
-/** One that does not get ready keeps those after it from being made, so only a set whose Pods are all well is held to its word. */
+/** An unready Pod blocks the creation of later ones, so the check applies only when all Pods are available. */
 function unlikeWanted(world: World, set: StatefulSet): readonly Violation[] {
   const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid)
   const wanted = set.spec.replicas ?? 1

@@ -1,4 +1,4 @@
-/** Lets a world run under the eyes of properties: after each fact, what it changed is looked at. */
+/** Runs a world while checking properties against the changes of each fact. */
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Fact } from '../../cluster/fact.ts'
@@ -21,7 +21,7 @@ import {
 export interface Watched {
   readonly world: World
   readonly broken: readonly Broken[]
-  /** Sentences of `sometimes` that were seen. */
+  /** The `sometimes` properties that have been reached. */
   readonly seen: ReadonlySet<string>
   readonly facts: number
 }
@@ -70,7 +70,7 @@ function look(list: Watchlist, watched: Watched, world: World, fact: Fact): Watc
   return { world, broken, seen, facts }
 }
 
-/** Everything due until an instant, each fact looked at; stops at the first violation. */
+/** Runs until the given time, checking after each fact. Stops at the first violation. */
 export function runWatched(
   list: Watchlist,
   watched: Watched,
@@ -92,7 +92,7 @@ export function runWatched(
 export const actWatched = (list: Watchlist, watched: Watched, fact: Fact): Watched =>
   look(list, watched, act(watched.world, fact), fact)
 
-/** What does not hold now of what must hold eventually. */
+/** The liveness properties that do not hold yet. */
 export const notYet = (list: Watchlist, world: World): readonly Broken[] =>
   list.eventually.flatMap((property) =>
     property.broken(world).map((violation) => brokenBy(property, violation, world.now)),

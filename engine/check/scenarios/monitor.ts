@@ -86,8 +86,6 @@ export function startMonitor(world: World, subjects: readonly Subject[]): Monito
   return { world, startedAt: world.now, tracks, proxyQueue, seenPods: podsIn(world) }
 }
 
-// ---- Pods ----
-
 function changesOf(before: Pod | undefined, after: Pod): readonly Change[] {
   const wasReady = before !== undefined && isPodReady(before)
   const changes: Readonly<Partial<Record<Change, boolean>>> = {
@@ -134,8 +132,6 @@ function updatePods(world: World, track: Track, pods: readonly Pod[]): void {
   track.entries.push(...added)
   track.pods = pods
 }
-
-// ---- availability ----
 
 function routeSymptoms(world: World, seen: Store, track: Track, route: Route): readonly Symptom[] {
   const backends = backendsOf(seen, route).filter(({ isReady, node }) => isReady && isNodeUp(world, node))
@@ -200,8 +196,6 @@ export function intervene(monitor: Monitor, world: World): void {
   monitor.world = world
   observe(monitor)
 }
-
-// ---- time ----
 
 /** Advances to the next tick in which anything happens, but not beyond `limit`. */
 function advance(monitor: Monitor, limit: Millis): void {

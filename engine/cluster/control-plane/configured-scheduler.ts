@@ -1,5 +1,6 @@
 /**
- * A scheduler that was told in a file how to work: what the file says, and the way from its machine to the extenders that it asks.
+ * Runs the scheduler with a KubeSchedulerConfiguration file, and calls its extenders over the network from the leader's
+ * machine.
  *
  * Upstream: cmd/kube-scheduler/app
  */
@@ -42,7 +43,7 @@ function configurationOn(machine: Machine): Configuration | undefined {
   return read && 'found' in read ? (plainTree(read.found) as Configuration) : undefined
 }
 
-/** The scheduler that leads begins as it was told. What it was told in vain stands in its log. */
+/** Starts the leading scheduler with its configuration, and logs a warning for each unsupported setting. */
 export function schedulerBegan(world: World): World {
   const machine = getSorted(world.machines, machineOfLeader(world) ?? '')
   const configuration = machine && configurationOn(machine)
@@ -56,7 +57,7 @@ export function schedulerBegan(world: World): World {
 
 const GAVE_UP = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
 
-/** Takes a question from the scheduler's machine to whoever answers at its address. Who is asked may change by it. */
+/** Sends a request from the scheduler's machine to an extender. The call can change the extender's state. */
 function askExtender(desk: { world: World }, { url, timeout, body }: ExtenderQuestion): ExtenderAnswer {
   const { world } = desk
   const name = machineOfLeader(world) ?? ''
@@ -78,7 +79,7 @@ function askExtender(desk: { world: World }, { url, timeout, body }: ExtenderQue
   return (answer.after ?? 0) > timeout ? { problem: GAVE_UP } : answer
 }
 
-/** Each profile speaks under its own name. */
+/** Each profile records Events under its own scheduler name. */
 function recordFrom(world: World, order: Orders[number]): World {
   if (order.do !== 'record') return world
   const { schedulerName: component = DEFAULT_SCHEDULER } = (order.about as Pod).spec

@@ -1,10 +1,10 @@
 /**
- * A control plane on machines: which of its containers run follows from the machines, whether the API server can answer follows from etcd,
- * and who leads follows from Leases. A cluster whose control plane runs beside its machines never loads this.
+ * A control plane that runs as static Pods. The machines determine which components run, etcd determines whether the
+ * API server can respond, and Leases determine the leaders.
  *
  * Upstream: kubeadm's stacked control plane
- * Left out: API servers see the newest state, even one whose etcd is a moment behind. A kubelet whose own API server falls silent still counts as
- * heard, as long as its machine has power.
+ * Left out: stale reads; every API server sees the latest state, even if its etcd member lags. A kubelet whose local
+ * API server stops responding still counts as sending heartbeats while its machine is up.
  */
 
 import type { Pod } from '../../api/types.generated.ts'
@@ -38,9 +38,7 @@ export const withPlane = (world: World, change: Partial<ControlPlane>): World =>
   controlPlane: { ...planeOf(world), ...change },
 })
 
-// ---- what runs ----
-
-/** Of programs that serve: one that does not listen yet is not there. */
+/** The instance ID of each running container. A server that does not listen yet does not count. */
 function livesOf(machine: Machine, { metadata }: Pod): readonly (readonly [string, string])[] {
   const { runtime, processes = [] } = recordIn(machine, metadata.uid) ?? {}
   const isUp = (id: string) => processes.some(({ container, ports }) => container === id && ports.length > 0)
@@ -56,13 +54,13 @@ const COMPONENTS: readonly Component[] = ['etcd', 'kube-apiserver', 'kube-contro
 
 const isSame = (one: Running, other: Running): boolean => COMPONENTS.every((name) => one[name] === other[name])
 
-/** After `kubeadm reset` an only member finds nothing on its disk. */
+/** After `kubeadm reset`, a single-member etcd starts with an empty data directory. */
 function beginsAnew(world: World, name: string): boolean {
   const machine = getSorted(world.machines, name)!
   return machine.bare === true && planeOf(world).etcd.size === 1 && !hasData(machine)
 }
 
-/** A member of etcd that has just started knows what is on its disk. */
+/** Updates which components run on a machine. An etcd member that has just started recovers its state from disk. */
 function noticeRunning(world: World, name: string): World {
   const { running, etcd } = planeOf(world)
   const before = getSorted(running, name)!
@@ -77,15 +75,13 @@ function noticeRunning(world: World, name: string): World {
   return hasServer ? serverBegan(next, name) : next
 }
 
-/** Somebody has started the first etcd of a cluster: with it the cluster begins. */
+/** Creates the cluster when its first etcd member starts. */
 function firstMember(world: World): World {
   const first = sortedValues(world.machines).find((machine) => machine.manifests && runningOn(machine).etcd)
   return first ? beginning(world, first.name) : world
 }
 
-// ---- etcd ----
-
-/** From one machine to another, and a look at the disk. */
+/** The network latency between two members, plus a disk write. */
 const messageLatency = (world: World, { by, to }: { readonly by: string; readonly to: string }): Millis =>
   1 + Math.floor(atOf(world).draw('peer', by, to, world.now) * 3)
 
@@ -117,7 +113,7 @@ function obeyOne(world: World, order: Ordered): World {
 
 export const obey = (world: World, orders: readonly Ordered[]): World => orders.reduce(obeyOne, world)
 
-/** What a member says stands in the log of its container. */
+/** Appends a member's output to the log of its container. */
 function onSaid(world: World, name: string, text: string): World {
   const machine = getSorted(world.machines, name)!
   const pod = machine.manifests?.find(({ metadata }) => metadata.labels?.component === 'etcd')
@@ -128,7 +124,7 @@ function onSaid(world: World, name: string, text: string): World {
 const withMembers = (world: World, [etcd, orders]: readonly [Members, readonly Ordered[]]): World =>
   etcd === planeOf(world).etcd ? obey(world, orders) : obey(withPlane(world, { etcd }), orders)
 
-/** Every revision is an entry that most members have. Whoever could not be sure of that was refused before anything was written. */
+/** Appends one Raft entry per revision. Writes without a quorum were rejected before they reached the store. */
 function logWrites(world: World): World {
   const { revision } = storeOf(world)
   const wires = wiresOf(world)
@@ -144,9 +140,7 @@ function logWrites(world: World): World {
   return watchingQuota(obey(withPlane(world, { etcd, logged }), said), leader)
 }
 
-// ---- probes ----
-
-/** A kubelet does not ask again and again whether its API server is well, as long as it is. It has to when etcd is gone, or back. */
+/** The kubelet suspends probes of a healthy API server. They must resume when etcd becomes unavailable or recovers. */
 function wakeProber(world: World, name: string): World {
   const machine = getSorted(world.machines, name)!
   const pod = machine.manifests?.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')
@@ -163,9 +157,7 @@ const wakeProbers = (before: World, after: World): World =>
     after,
   )
 
-// ---- the world's side ----
-
-/** What a fact has changed for the control plane. */
+/** Updates the control plane after a fact has been handled. */
 export function follow(before: World, told: World): World {
   const after = tellAudit(told)
   const begun = planeOf(after).etcd.size === 0 ? firstMember(after) : after

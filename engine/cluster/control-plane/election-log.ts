@@ -1,9 +1,9 @@
 /**
- * What a member of etcd writes to its log about who leads: who asked for votes, who gave them or did not, and why; and which of its entries
- * gave way to those of another leader.
+ * The log lines that an etcd member writes about Raft elections: vote requests, votes, role changes and conflicting
+ * entries.
  *
  * Upstream: go.etcd.io/raft v3.6.0, raft.go, node.go and log.go
- * Left out: all that etcd says about anything else.
+ * Left out: all other etcd log output.
  */
 import type { Told } from '../../etcd/raft/group.ts'
 import { lastPosition, type Position, termAt } from '../../etcd/raft/log.ts'
@@ -13,7 +13,7 @@ import { microTimestamp } from '../../std/time.ts'
 import type { World } from '../world.ts'
 import { memberHex } from './identity.ts'
 
-/** Where in the source it is said, and what. */
+/** The upstream source location and the message. */
 type Line = readonly [place: string, text: string, level?: 'warn']
 
 type Name = (member: string | null) => string
@@ -31,8 +31,6 @@ const nameOf =
 const request = ({ isPre }: { readonly isPre: boolean }): string => (isPre ? 'MsgPreVote' : 'MsgVote')
 
 const positionText = ({ term, index }: Position): string => `logterm: ${term}, index: ${index}`
-
-// ---- somebody asks for a vote ----
 
 const TICK = 100
 const TICKS = 10
@@ -55,8 +53,6 @@ function onAsked(
 }
 
 type Vote<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
-
-// ---- somebody answers ----
 
 function counted({ before, name }: Story, from: string, answer: Vote<'vote/answered'>): readonly Line[] {
   if (before.role !== (answer.isPre ? 'pre-candidate' : 'candidate')) return []
@@ -81,9 +77,7 @@ function poll(
   ]
 }
 
-// ---- what becomes of the member ----
-
-/** It asks the others, and itself. */
+/** A candidate requests votes from its peers and votes for itself. */
 function campaigning({ after, orders, name }: Story): readonly Line[] {
   const me = name(after.name)
   const asked = orders.flatMap((order) =>
@@ -102,7 +96,7 @@ function campaigning({ after, orders, name }: Story): readonly Line[] {
   ]
 }
 
-/** The first entry that is not as the leader has it. */
+/** Logs the first entry that conflicts with the leader's log. */
 function conflicts({ fact, before }: Story): readonly Line[] {
   if (fact.type !== 'message/arrived' || fact.message.type !== 'entries/sent') return []
   const { after, entries } = fact.message
@@ -130,7 +124,7 @@ function becoming(story: Story): readonly Line[] {
   return [...starts, ...campaigning(story)]
 }
 
-/** What is said before it becomes something else. */
+/** The lines that precede a role change and give its cause. */
 function reason(story: Story): readonly Line[] {
   const { fact, before, after, name } = story
   const me = name(before.name)
@@ -168,7 +162,7 @@ function answered(story: Story): readonly Line[] {
     : []
 }
 
-/** The lines as they stand in the log of its container. */
+/** Formats the lines as they appear in the container log. */
 export function electionLines(world: World, told: Told): string {
   const story: Story = { ...told, name: nameOf(world), now: world.now }
   const at = microTimestamp(world.now)

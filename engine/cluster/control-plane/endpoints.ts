@@ -1,5 +1,5 @@
 /**
- * Where the Service `kubernetes` leads to: each API server says where it is, for as long as it is there.
+ * Keeps the endpoints of the `kubernetes` Service in sync with the running API servers.
  *
  * Upstream: pkg/controlplane/reconcilers/lease.go
  */
@@ -11,7 +11,7 @@ import { ask, type Speaker } from '../send.ts'
 import type { World } from '../world.ts'
 import { healthFor, lifeOf, planeOf } from './reach.ts'
 
-/** For so long the others believe in one that has gone. */
+/** How long a stopped API server stays in the endpoints. */
 const DURATION: Millis = seconds(15)
 
 const API_SERVER: Speaker = {

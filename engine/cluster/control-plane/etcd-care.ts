@@ -1,5 +1,5 @@
 /**
- * What one does for an etcd: look how it is, keep a copy of what it has, make room.
+ * etcd's Maintenance API: status, hash, snapshot, compaction, defragmentation and alarms.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc/maintenance.go
  * Left out: downgrades.
@@ -17,7 +17,10 @@ import { type Entry, entriesOf, wholeServer } from './registry.ts'
 import type { Snapshot } from './slice.ts'
 import { alarmIn, bytesInUse, bytesOfFile, compacted, compactedAt, defragmented, disarmed, quotaOf } from './space.ts'
 
-/** Looks at everything that is stored. What the cluster has from its beginning is there from then on, and not made anew for each look. */
+/**
+ * Lists all stored entries. Lazily created bootstrap objects are kept in the world, so later calls do not recreate
+ * them.
+ */
 function allEntries(desk: Desk): readonly Entry[] {
   desk.world = { ...desk.world, server: wholeServer(desk.world) }
   return entriesOf(desk.world)
@@ -57,7 +60,7 @@ export const hash: Question = ({ world }) => ({
   hash_revision: String(storeOf(world).revision),
 })
 
-/** The file says which snapshot it is; what was in it is kept aside. */
+/** The snapshot file holds only an ID; the contents are kept in the control plane's state. */
 export const snapshot: Question = (desk, member) => {
   const entries = allEntries(desk)
   const { world } = desk
@@ -89,7 +92,7 @@ export const defragment: Question = (desk, { name }) => {
   return {}
 }
 
-/** Says which there are, or which there were before they were taken back. */
+/** Lists the alarms. After DEACTIVATE, lists those that were cleared. */
 export const alarms: Question = (desk, _member, { action }) => {
   const raisedBy = alarmIn(desk.world)
   if (action === 'DEACTIVATE') desk.world = disarmed(desk.world)

@@ -1,8 +1,8 @@
 /**
- * What is stored in etcd, by key: what the API server keeps, and what people keep beside it.
+ * etcd's KV API, over the API server's keys and the keys that users write directly.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc/key.go
- * Left out: leases, transactions, watches; writing what the API server keeps; older revisions of one's own keys.
+ * Left out: leases, transactions, watches, writes under /registry, and older revisions of user keys.
  */
 import type { Member } from '../../etcd/raft/member.ts'
 import { base64OfText, textOfBase64 } from '../../std/base64.ts'
@@ -38,7 +38,7 @@ const keptBy = (world: World, { resource, key, object }: Entry): Kept => {
 export const ownKeys = (world: World, member: string): readonly Kept[] =>
   sortedEntries(keysOf(world, member)).map(([key, own]) => ({ ...own, key, value: () => own.value }))
 
-/** Where the API server keeps everything. */
+/** The API server's key prefix. */
 const REGISTRY = '/registry'
 
 function inRange(
@@ -97,7 +97,7 @@ export const put: Question = (desk, member, body) => {
   return before && body.prev_kv ? { prev_kv: { key: body.key, value: base64OfText(before.value) } } : {}
 }
 
-/** There is always room for taking something away. */
+/** Deletes are allowed even while the NOSPACE alarm is active. */
 export const remove: Question = (desk, member, body) => {
   const found = inRange(desk.world, member, body)
   if (found.some(({ key }) => key.startsWith(REGISTRY))) return NOT_MODELLED

@@ -1,8 +1,8 @@
 /**
- * Who the members of etcd are, and how that changes.
+ * etcd's Cluster API: lists, adds, promotes and removes members, and transfers leadership.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc/member.go
- * Left out: the directory of a member that was removed has to be emptied before it is added again, here it is.
+ * Left out: having to empty a removed member's data directory before adding it again; here that is automatic.
  */
 import { talkOver } from '../../etcd/raft/group.ts'
 import { everyoneIn, type Member, newMember } from '../../etcd/raft/member.ts'
@@ -51,12 +51,12 @@ const ONE_AFTER_THE_OTHER = { error: 'etcdserver: unhealthy cluster' }
 
 const API_SERVER = '/etc/kubernetes/manifests/kube-apiserver.yaml'
 
-/** The machine whose etcd would be found there, if it is one that can have a control plane. */
+/** The control plane machine with this peer URL. */
 const machineAt = (world: World, url: string | undefined): string | undefined =>
   sortedValues(world.machines).find(({ name, files }) => peerUrl(world, name) === url && hasSorted(files, API_SERVER))
     ?.name
 
-/** It begins with nothing, even if it was a member before. */
+/** A new member starts with empty state, even if it was a member before. */
 function withNewcomer(world: World, name: string): World {
   const { etcd, running } = planeOf(world)
   const fresh = newMember(name, { voters: [], learners: [] })
@@ -82,7 +82,7 @@ export const addMember: Question = (desk, member, { peerURLs, isLearner = false 
 
 const READY = 0.9
 
-/** Somebody who has not heard everything yet would only count for the majority, and not help to make one. */
+/** A learner must catch up first. Otherwise it would raise the quorum without being able to acknowledge writes. */
 export const promoteMember: Question = (desk, member, { ID }) => {
   const name = named(desk.world, member, ID)
   const { voters, learners } = member.membership

@@ -1,8 +1,8 @@
 /**
- * What a member of etcd tells of itself, to whoever asks on the port that is for nothing else.
+ * The Prometheus metrics on an etcd member's metrics port.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/metrics.go, server/storage/metrics.go
- * Left out: what it counts and how long things take; disks and peers.
+ * Left out: counters, latency histograms, and disk and peer metrics.
  */
 import type { Family } from '../../metrics/exposition/text.ts'
 import { gauge } from '../../metrics/exposition/text.ts'

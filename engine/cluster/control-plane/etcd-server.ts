@@ -1,8 +1,8 @@
 /**
- * The door of a member of etcd: who is let in, and which questions need the others. Numbers of 64 bits travel as texts, keys and values in
- * base64, as in etcd's own JSON.
+ * An etcd member's client endpoint: authenticates and routes requests. As in etcd's JSON gateway, 64-bit integers are
+ * strings, and keys and values are base64.
  *
- * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc, and its gateway for JSON
+ * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc, and its JSON gateway
  * Left out: users and roles.
  */
 import { isAnswering } from '../../etcd/raft/group.ts'
@@ -19,7 +19,6 @@ import { decimal, memberId } from './identity.ts'
 import { type Answer, type Body, type Desk, type Question, TIMED_OUT } from './question.ts'
 import { planeOf, wiresOf } from './reach.ts'
 
-/** Made when the cluster was. */
 const clusterId = ({ seed }: World): string => decimal(sha1(`etcd-cluster ${seed}`).slice(0, 16))
 
 const header = (world: World, member: Member): Body => ({
@@ -29,7 +28,7 @@ const header = (world: World, member: Member): Body => ({
   raft_term: String(member.term),
 })
 
-/** These answer from what the member has itself, whether or not there is a leader. */
+/** Served from the member's local state, with or without a leader. */
 const LOCAL: Readonly<Record<string, Question>> = {
   '/v3/maintenance/status': status,
   '/v3/maintenance/snapshot': snapshot,
@@ -37,13 +36,13 @@ const LOCAL: Readonly<Record<string, Question>> = {
   '/v3/maintenance/defragment': defragment,
 }
 
-/** A leader takes them even when nobody is left to agree: then they are in its log, and perhaps in nobody's else. */
+/** A leader appends these to its log even without a quorum, so they may never be committed. */
 const WRITES: Readonly<Record<string, Question>> = {
   '/v3/kv/put': put,
   '/v3/kv/deleterange': remove,
 }
 
-/** These are sure of what they say. */
+/** These require a quorum. */
 const AGREED: Readonly<Record<string, Question>> = {
   '/v3/cluster/member/add': addMember,
   '/v3/cluster/member/list': listMembers,
@@ -55,13 +54,11 @@ const AGREED: Readonly<Record<string, Question>> = {
   '/v3/maintenance/transfer-leadership': transfer,
 }
 
-// ---- the door ----
-
 const CLIENTS: ReadonlySet<string> = new Set(['kube-apiserver-etcd-client', 'kube-etcd-healthcheck-client'])
 
 const AUTHORITY = '/etc/kubernetes/pki/etcd/ca.crt'
 
-/** Only who shows a certificate of etcd's own authority is let in. */
+/** Requires a client certificate issued by the etcd CA. */
 function refusal(world: World, { certificate }: HttpRequest): string | undefined {
   const shown = certificate === undefined ? undefined : readCertificate(certificate)?.commonName
   if (shown === undefined) return 'error reading server preface: remote error: tls: certificate required'
@@ -78,7 +75,7 @@ function answerTo(desk: Desk, member: Member, path: string, body: Body): Answer 
     : TIMED_OUT
 }
 
-/** The server's authority goes with the answer, as with every handshake. */
+/** The response carries the server's CA certificate, as a TLS handshake would. */
 export function answerEtcd(desk: Desk, machine: string, request: HttpRequest): HttpResponse {
   const certificate = getSorted(getSorted(desk.world.machines, machine)!.files, AUTHORITY)?.text ?? ''
   const refused = refusal(desk.world, request)

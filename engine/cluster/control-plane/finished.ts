@@ -1,4 +1,7 @@
-/** How a control plane on machines begins: with the first etcd that somebody starts, or as one that kubeadm has made some time ago. */
+/**
+ * The initial state of a control plane on machines: either created when the first etcd starts, or preset as if kubeadm
+ * had already run.
+ */
 
 import { SERVER_HOST } from '../../apiserver/address.ts'
 import type { Members } from '../../etcd/raft/group.ts'
@@ -11,7 +14,7 @@ import { machineOf, storeOf, type World, withMachine } from '../world.ts'
 import { planeOf } from './reach.ts'
 import type { ControlPlane, Leadership } from './slice.ts'
 
-/** Entries that are no revisions: who is a member, which version they speak. */
+/** Raft entries that create no revision, such as membership and version changes. */
 const OTHER_ENTRIES = 12
 
 function membersOf(machines: readonly string[], revision: number): Members {
@@ -25,7 +28,7 @@ function membersOf(machines: readonly string[], revision: number): Members {
   return sortedFrom(machines.map((name) => [name, { ...newMember(name, membership), ...onDisk }] as const))
 }
 
-/** Machines on which nothing runs yet. */
+/** The state before any control plane component runs. */
 export const NO_CONTROL_PLANE: ControlPlane = {
   etcd: emptySorted(),
   running: emptySorted(),
@@ -35,29 +38,29 @@ export const NO_CONTROL_PLANE: ControlPlane = {
   endpointsDue: -1,
 }
 
-/** By this an etcd knows that it is not new. */
+/** The write-ahead log. Its presence shows etcd that it has existing data. */
 const LOG = '/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal'
 
 export const hasData = ({ files }: Machine): boolean => hasSorted(files, LOG)
 
-/** An etcd writes as soon as it runs. */
+/** etcd writes its data directory as soon as it starts. */
 export function withData(world: World, name: string): World {
   const machine = machineOf(world, name)
   return hasData(machine) ? world : withMachine(world, name, { ...machine, files: withText(machine.files, [LOG, '']) })
 }
 
-/** Nothing is stored, and the API server makes what it needs. */
+/** Starts from an empty store, in which the API server creates its bootstrap objects. */
 export function beginning(world: World, name: string): World {
   const { controlPlane: _none, ...plain } = world
   const written = withData(plain, name)
   const server = firstServer(world.now)
-  // Whoever remembers an earlier cluster finds all of it gone.
+  // Advances the revision so that clients of an earlier cluster see its objects as deleted.
   const revision = storeOf(world).revision + Number(planeOf(world).etcd.size > 0)
   const store = { ...server.store, revision }
   return newControlPlane(bootstrap({ ...written, server: { ...server, store } }, false), [name])
 }
 
-/** The machines take over; until then what kubeadm does was done for them. */
+/** Hands control to the machines, once the preset has done kubeadm's work for them. */
 export function newControlPlane(world: World, machines: readonly string[]): World {
   const { revision } = storeOf(world)
   const free: Leadership = { freeSince: world.now }

@@ -1,6 +1,6 @@
 /**
- * Requests to API servers on machines: somebody has to listen, and etcd has to answer. A read that etcd does not answer is given up after a
- * minute, a write after half of one.
+ * Decides whether a request to an API server on a machine can be served: the server must be listening and etcd must
+ * respond. Otherwise a read times out after a minute and a write after 34 seconds.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/filters/timeout.go, pkg/endpoints/handlers/finisher
  */
@@ -37,7 +37,7 @@ interface Late {
   readonly after: Millis
 }
 
-/** Half a minute for the work, and some for telling. */
+/** 30 seconds for the request, plus time to report the failure. */
 const HALF: Millis = seconds(34)
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
@@ -49,10 +49,10 @@ function statusOf(health: Health, isRead: boolean): Status | undefined {
 
 const NO_ROOM = failure(500, '', NO_SPACE)
 
-/** Only what takes something away is still done; a Pod is first written once more. */
+/** Only deletes succeed when etcd is full. Deleting a Pod starts with an update, so it fails too. */
 const takesRoom = (isRemoval: boolean, about: string): boolean => !isRemoval || about.includes('pods')
 
-/** Why there is no answer; undefined when there is one. */
+/** The error response if the API server cannot serve the request; otherwise undefined. */
 export function problemFor(world: World, request: Request): Response | undefined {
   const isRead = READS.has(request.verb)
   if (!isRead && alarmIn(world) !== undefined && takesRoom(request.verb === 'delete', request.resource))
@@ -61,7 +61,7 @@ export function problemFor(world: World, request: Request): Response | undefined
   return body && { code: body.code!, body }
 }
 
-/** Each API server tells its own version. One of several that are asked alike is the first. */
+/** Each API server reports its own version. Behind a load balancer, the first one responds. */
 function versionOn(world: World, machine = sortedKeys(planeOf(world).etcd)[0] ?? ''): object | undefined {
   const pods = getSorted(world.machines, machine)?.manifests ?? []
   const image = pods.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')?.spec.containers[0]?.image
@@ -71,7 +71,7 @@ function versionOn(world: World, machine = sortedKeys(planeOf(world).etcd)[0] ??
 
 const VERSION = /^\/version(\?|$)/
 
-/** The same for who speaks plain HTTP, to one machine or to any. */
+/** Intercepts a plain HTTP request to one API server, or to any if `machine` is undefined. */
 export function instead(world: World, machine: string | undefined, { method, path }: Asked): HttpResponse | undefined {
   const health = machine === undefined ? healthFor(world, { user: ANONYMOUS }) : healthOf(world, machine)
   const problem = statusOf(health, method === 'GET')
@@ -80,10 +80,13 @@ export function instead(world: World, machine: string | undefined, { method, pat
   return told && { code: 200, body: JSON.stringify(told) }
 }
 
-/** Which APIs there are is known without etcd. */
+/** Discovery paths, which are served without etcd. */
 const KNOWN = /^\/(api(\/v1)?|apis(\/[^/]+){0,2}|version|openapi\/.*)$/
 
-/** A write that nobody can agree on. If there is a leader who does not know that yet, it has it in its log, and may yet carry it out. */
+/**
+ * A write without a quorum. A leader that has not stepped down yet appends it to its log, so it may still be committed
+ * later.
+ */
 function writeInVain(desk: { world: World }, user: Request['user'], request: HttpRequest): Late {
   const { etcd } = planeOf(desk.world)
   const wires = wiresOf(desk.world)
@@ -96,7 +99,9 @@ function writeInVain(desk: { world: World }, user: Request['user'], request: Htt
   return { code: 504, body: timedOut(false), after: HALF }
 }
 
-/** What a person gets instead of an answer, and how long that takes; undefined when the API server answers. */
+/**
+ * Intercepts a user's request and returns the response with its delay; undefined if the API server handles it normally.
+ */
 export function insteadOfAnswer(desk: { world: World }, user: Request['user'], request: HttpRequest): Late | undefined {
   const { world } = desk
   const health = healthFor(world, { user })

@@ -1,8 +1,8 @@
 /**
- * Under which numbers the members of etcd know one another.
+ * The IDs and peer URLs of etcd members.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/membership/member.go
- * Left out: the time at which a member was added; a machine that is taken in again has its old number.
+ * Left out: the timestamp in the ID's hash, so a machine that rejoins gets its old ID.
  */
 import { sha1 } from '../../std/digests.ts'
 import { getSorted } from '../../std/sorted.ts'
@@ -14,7 +14,7 @@ export const peerUrl = (world: World, name: string): string => `https://${addres
 
 const ID_LENGTH = 16
 
-/** Made from where it is found by the others; in hex, as logs and `etcdctl` print it. */
+/** Derived from the peer URL. Hexadecimal, as logs and `etcdctl` print it. */
 export const memberHex = (world: World, name: string): string =>
   sha1(`${peerUrl(world, name)}etcd-cluster`)
     .slice(0, ID_LENGTH)

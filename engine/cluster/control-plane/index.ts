@@ -1,4 +1,4 @@
-/** What the rest of the world needs of a control plane on machines. */
+/** The interface of the control plane that runs on machines. */
 
 export { bareMachines } from '../presets/bare-machines.ts'
 export { stackedCluster } from '../presets/kubeadm.ts'

@@ -1,9 +1,10 @@
 /**
- * A write of which its author was told that it took too long. It stands in the log of a leader who was alone; if that log is the one that the
- * others agree on later, what was asked for happens then.
+ * A write that timed out for the client but remains in the log of an isolated etcd leader. If that log is committed
+ * later, the write takes effect then.
  *
- * Upstream: go.etcd.io/etcd, where an entry knows nothing of who still waits for it
- * Left out: writes of the cluster's own parts, which ask again anyway. The object is as old as its effect, not as the request.
+ * Upstream: go.etcd.io/etcd, where an entry is independent of the client waiting for it
+ * Left out: writes by built-in components, which retry anyway. The object's timestamps are those of the commit, not of
+ * the request.
  */
 import type { HttpRequest } from '../../apiserver/http/message.ts'
 import type { User } from '../../apiserver/request.ts'
@@ -20,7 +21,7 @@ export interface LateWrite {
 
 const isLate = (data: unknown): data is LateWrite => typeof data === 'object' && data !== null && 'request' in data
 
-/** Every member applies the entry, and it happens once: when its leader does. */
+/** Every member applies the entry, but the write runs only once, on the leader. */
 export function applyLateWrite(world: World, member: string, { data }: Entry): World {
   if (!isLate(data) || getSorted(planeOf(world).etcd, member)!.role !== 'leader') return world
   return later(world, 0, { type: 'http/arrived', ...data })

@@ -1,10 +1,9 @@
 /**
- * Who leads where only one may work. The holder of a Lease renews it every two seconds; when it has not for fifteen, another copy takes it,
- * and its controllers begin by looking at everything.
+ * Leader election for kube-controller-manager and kube-scheduler. The leader renews its Lease every 2 seconds. After 15
+ * seconds without a renewal, another instance acquires it and its controllers start with a full list.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/leaderelection
- * Left out: the first choice of a better version (coordinated leader election); a holder that cannot renew ends itself, and is
- * started again, here it waits.
+ * Left out: coordinated leader election. Upstream, a leader that cannot renew exits and is restarted; here it waits.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Lease } from '../../api/types.generated.ts'
@@ -27,13 +26,13 @@ const RETRY: Millis = seconds(2)
 const LEASES = 'leases.coordination.k8s.io'
 const NAMESPACE = 'kube-system'
 
-/** What stands still when nobody holds the Lease. */
+/** The clients that stop while a Lease has no holder. */
 export const CLIENTS: Readonly<Record<Elected, readonly string[]>> = {
   'kube-controller-manager': controllers.filter(({ ofServer }) => !ofServer).map(({ name }) => name),
   'kube-scheduler': ['kube-scheduler'],
 }
 
-/** Whether the program to which a client of the API server belongs runs, and leads. */
+/** Whether the component that hosts this client is running and is the leader. */
 export function mayRun(world: World, client: string): boolean {
   const lease = ELECTED.find((name) => CLIENTS[name].includes(client))
   return lease === undefined || isRunning(world, lease, planeOf(world).leaders[lease].holder)
@@ -47,7 +46,7 @@ const withLeadership = (world: World, lease: Elected, leadership: Leadership): W
   return { ...world, controlPlane: { ...plane, leaders: { ...plane.leaders, [lease]: leadership } } }
 }
 
-/** Looks whether Leases are still renewed. A program that has ended takes its work with it at once. */
+/** Checks that each Lease is still being renewed. When a leader exits, its clients stop at once. */
 export function watchLeases(before: World, world: World): World {
   let next = world
   for (const lease of ELECTED) {
@@ -62,7 +61,7 @@ export function watchLeases(before: World, world: World): World {
   return next
 }
 
-/** Others look every two seconds whether they may have it. */
+/** Schedules the takeover, with jitter because candidates retry every 2 seconds. */
 const expiring = (world: World, lease: Elected, after: Millis, since: Millis): World =>
   later(world, after + Math.floor(atOf(world).draw('lease', lease, world.now) * RETRY), {
     type: 'control-plane/happened',
@@ -79,7 +78,7 @@ export function onLeaseExpired(world: World, lease: Elected, since: Millis): Wor
   return lead(world, lease, pick(able, drawn))
 }
 
-/** Nobody could take it when it came free; somebody may now. */
+/** Retries expired Leases that no candidate could acquire when they expired. */
 export function offerLeases(world: World): World {
   let next = world
   for (const lease of ELECTED) {
@@ -96,7 +95,7 @@ const speakerOf = (lease: Elected): Speaker => ({
   source: { component: lease === 'kube-scheduler' ? 'default-scheduler' : lease, program: lease },
 })
 
-/** The Lease as it is stored: the first ones were made when the cluster was. */
+/** Gets the stored Lease, which was created at bootstrap. */
 function read(world: World, lease: Elected): readonly [World, Lease] {
   const { user, userAgent } = speakerOf(lease)
   const asked = { verb: 'get', resource: LEASES, namespace: NAMESPACE, name: lease, user, userAgent } as const
@@ -122,7 +121,7 @@ function lead(world: World, lease: Elected, machine: string): World {
   return CLIENTS[lease].reduce((next, client) => startComponent(kill(next, client), client), said)
 }
 
-/** Each life of a program has a name of its own; the one that kubeadm started has held the Lease all the time. */
+/** Each process instance has a unique identity. The first leader keeps the identity of the bootstrap Lease. */
 const identityOf = (world: World, { machine, life }: Holder, { holderIdentity }: Lease['spec'] = {}) =>
   holderIdentity?.replace(/^[^_]*/, machine) ?? `${machine}_${randomUid(atOf(world).draw, 'identity', life)}`
 
@@ -134,7 +133,7 @@ const announced = (world: World, lease: Elected, about: KubeObject, identity: st
     message: `${identity} became leader`,
   })
 
-/** The Lease as its holder would have renewed it by now. */
+/** The Lease with the `renewTime` that its holder would have written by now. */
 export function renewed(world: World, object: Lease): Lease {
   const { holder, freeSince } = planeOf(world).leaders[object.metadata.name as Elected] ?? {}
   if (!holder) return object

@@ -1,9 +1,9 @@
 /**
- * What people keep in etcd beside the cluster. A write is an entry of the log, and takes effect on each member when that member learns that it is
- * committed: so a member that was cut off answers from what it had then.
+ * Keys that users write to etcd directly. Each member applies a write when it learns that the entry is committed, so a
+ * partitioned member serves stale data.
  *
  * Upstream: go.etcd.io/etcd, server/etcdserver/apply
- * Left out: these keys take no revisions of their own.
+ * Left out: these writes do not increment the revision.
  */
 import type { Entry } from '../../etcd/raft/log.ts'
 import { deleteSorted, emptySorted, getSorted, setSorted } from '../../std/sorted.ts'
@@ -11,7 +11,7 @@ import { storeOf, type World } from '../world.ts'
 import { planeOf } from './reach.ts'
 import type { OwnKey, OwnKeys } from './slice.ts'
 
-/** What an entry says that is to be done; null removes. */
+/** The payload of a Raft entry. A null value deletes the key. */
 export interface OwnWrite {
   readonly key: string
   readonly value: string | null
@@ -29,7 +29,7 @@ const withKeys = (world: World, member: string, own: OwnKeys): World => {
   return { ...world, controlPlane: { ...planeOf(world), keys: setSorted(keys, member, own) } }
 }
 
-/** An entry has taken effect on a member. */
+/** Applies a committed entry on one member. */
 export function applyOwnWrite(world: World, member: string, { data }: Entry): World {
   if (!isOwnWrite(data)) return world
   const { key, value } = data
@@ -41,7 +41,7 @@ export function applyOwnWrite(world: World, member: string, { data }: Entry): Wo
   return withKeys(world, member, setSorted(own, key, written))
 }
 
-/** A member that was too far behind gets everything from its leader. */
+/** A member that lags too far behind receives a snapshot from its leader. */
 export function copyOwnKeys(world: World, member: string): World {
   const { leader } = getSorted(planeOf(world).etcd, member)!
   return leader === null || !planeOf(world).keys ? world : withKeys(world, member, keysOf(world, leader))

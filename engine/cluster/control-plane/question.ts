@@ -1,4 +1,4 @@
-/** What a member of etcd may be asked, and how it writes something that all members will have. */
+/** The type of etcd's request handlers, and how they propose a write through Raft. */
 import { leaderFor, propose } from '../../etcd/raft/group.ts'
 import type { Entry } from '../../etcd/raft/log.ts'
 import type { Member } from '../../etcd/raft/member.ts'
@@ -16,7 +16,7 @@ export type Question = (desk: Desk, member: Member, body: Body) => Answer
 
 export const TIMED_OUT = { error: 'context deadline exceeded' }
 
-/** An entry that says what is to be done. It is, on every member that hears of it, as soon as most have it. */
+/** Proposes an entry and returns whether a quorum committed it. */
 export function write(desk: Desk, member: Member, content: Omit<Entry, 'term'>): boolean {
   const wires = wiresOf(desk.world)
   const { etcd } = planeOf(desk.world)

@@ -1,8 +1,8 @@
 /**
- * Who can speak to whom in a control plane on machines: its parts to the API server beside them, everybody else to any that is well, and an API
- * server to the member of etcd beside it.
+ * Connectivity within the control plane. Control plane components use their local API server, other clients use any
+ * healthy one, and each API server uses its local etcd member.
  *
- * Upstream: the kubeconfigs that kubeadm writes; a balancer before several API servers
+ * Upstream: the kubeconfigs that kubeadm writes; a load balancer in front of several API servers
  */
 import { SERVER_HOST } from '../../apiserver/address.ts'
 import type { Request } from '../../apiserver/request.ts'
@@ -13,7 +13,7 @@ import type { Component, ControlPlane, Elected } from './slice.ts'
 
 export const planeOf = (world: World): ControlPlane => world.controlPlane!
 
-/** A machine may have lost its power a moment ago. */
+/** The instance ID of a running component. Checks `down` too, because `running` can lag behind a power failure. */
 export const lifeOf = (world: World, machine: string, component: Component): string | undefined =>
   hasSorted(world.faults.down, machine) ? undefined : getSorted(planeOf(world).running, machine)?.[component]
 
@@ -25,7 +25,7 @@ export const wiresOf = (world: World): Wires => ({
     (one === other || !hasSorted(world.faults.cut, linkName([one, other]))),
 })
 
-/** How an API server answers: not at all, never, or as it should. */
+/** The state of an API server: refusing connections, hanging (`silent`) or healthy (`well`). */
 export type Health = 'refused' | 'silent' | 'well'
 
 export function healthOf(world: World, machine: string): Health {
@@ -33,11 +33,11 @@ export function healthOf(world: World, machine: string): Health {
   return isAnswering(planeOf(world).etcd, machine, wiresOf(world)) ? 'well' : 'silent'
 }
 
-/** Whether what somebody writes beside this API server is kept: a Lease that cannot be renewed is lost. */
+/** Whether writes through this API server succeed. A leader that cannot write loses its Lease. */
 export const canWrite = (world: World, machine: string): boolean =>
   healthOf(world, machine) === 'well' && planeOf(world).space?.alarm === undefined
 
-/** The machine whose own API server this client asks; undefined for those who ask any. */
+/** The machine whose local API server this client uses; undefined if it uses any. */
 function besideOf(world: World, { user, userAgent }: Pick<Request, 'user' | 'userAgent'>): string | undefined {
   const { leaders, etcd } = planeOf(world)
   const node = user.name.replace('system:node:', '')
@@ -46,11 +46,11 @@ function besideOf(world: World, { user, userAgent }: Pick<Request, 'user' | 'use
 
 const ORDER: readonly Health[] = ['well', 'silent', 'refused']
 
-/** The machine at which everybody looks for the API server; undefined where a balancer stands before several. */
+/** The machine that has the control plane endpoint's address; undefined if a load balancer has it. */
 export const frontOf = (world: World): string | undefined =>
   sortedKeys(planeOf(world).etcd).find((name) => getSorted(world.machines, name)!.identity.address === SERVER_HOST)
 
-/** What a client finds when it asks an API server. A balancer sends it to one that is well. */
+/** The health of the API server that a client reaches. A load balancer prefers a healthy one. */
 export function healthFor(world: World, client: Pick<Request, 'user' | 'userAgent'>): Health {
   const beside = besideOf(world, client) ?? frontOf(world)
   if (beside !== undefined) return healthOf(world, beside)

@@ -1,8 +1,9 @@
 /**
- * Under which keys of etcd the API server keeps what: `/registry/pods/default/web`. Some kinds have names from before they were called as now.
+ * The etcd keys under which the API server stores objects, such as `/registry/pods/default/web`. Some resources use
+ * legacy names.
  *
  * Upstream: pkg/kubeapiserver/default_storage_factory_builder.go
- * Left out: what is no object (ports and addresses that are taken, the API servers' own leases).
+ * Left out: keys that are not API objects (port and IP allocation ranges, API server leases).
  */
 import type { KubeObject } from '../../api/object.ts'
 import { kindOfObject } from '../../api/schema-table.ts'
@@ -22,7 +23,7 @@ const OLD_NAMES: Readonly<Record<string, string>> = {
   ingresses: 'ingress',
 }
 
-/** Served by a part of the API server that keeps its own under its group's name, as it does what users define. */
+/** Groups whose keys are prefixed with the group name, like those of custom resources. */
 const BY_GROUP: ReadonlySet<string> = new Set(['apiextensions.k8s.io', 'apiregistration.k8s.io'])
 
 export interface Entry {
@@ -45,11 +46,11 @@ function keyOf(resource: string, object: KubeObject): string {
 
 const byKey = (one: Entry, other: Entry): number => (one.key < other.key ? -1 : 1)
 
-/** With everything that was there from the start, whether or not anybody has looked at it. */
+/** The API server's state with all lazily created bootstrap objects materialized. */
 export const wholeServer = (world: World): World['server'] =>
   KINDS.reduce((server, resource) => looking(server, resource, atOf(world)), world.server)
 
-/** Everything that is stored, in the order of its keys. */
+/** All stored objects, sorted by key. */
 export function entriesOf(world: World, revision = storeOf(world).revision): readonly Entry[] {
   const { store } = wholeServer(world)
   const at = (resource: string) => (revision < store.revision ? (storeAt(store, resource, revision) ?? store) : store)
@@ -60,7 +61,7 @@ export function entriesOf(world: World, revision = storeOf(world).revision): rea
     .sort(byKey)
 }
 
-/** As it lies there: in protobuf, or in JSON where there is no such form. */
+/** The stored encoding: protobuf, or JSON for kinds without a protobuf schema. */
 export function valueOf({ metadata, ...object }: KubeObject): string {
   const { resourceVersion: _, ...kept } = metadata
   const stored = { ...object, metadata: kept }

@@ -1,9 +1,10 @@
 /**
- * An etcd that is started with a directory restored from a snapshot has what was stored then. Whatever came later has never been: controllers
- * and kubelets find it gone, and act on it.
+ * Restores the store when etcd starts with a data directory created from a snapshot. Later writes are lost; controllers
+ * and kubelets see that and reconcile.
  *
  * Upstream: go.etcd.io/etcd, etcdutl/snapshot
- * Left out: revisions go on instead of going back; one member with such a directory is enough; the way back to the old directory.
+ * Left out: revisions continue instead of going back; restoring a single member is enough; switching back to the old
+ * directory.
  */
 import { EMPTY_LOG } from '../../etcd/change-log.ts'
 import type { Machine } from '../../node/slice.ts'
@@ -11,7 +12,7 @@ import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { planeOf } from './reach.ts'
 
-/** The directory of the machine that the manifest gives to etcd. */
+/** The hostPath of the `etcd-data` volume in etcd's manifest. */
 function dataDirectory({ manifests = [] }: Machine): string | undefined {
   const pod = manifests.find(({ spec }) => spec.containers.some(({ name }) => name === 'etcd'))
   return pod?.spec.volumes?.find(({ name }) => name === 'etcd-data')?.hostPath?.path

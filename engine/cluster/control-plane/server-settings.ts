@@ -1,9 +1,9 @@
 /**
- * What an API server on a machine was told when it was started: how it keeps what is secret, and what it writes down.
+ * The kube-apiserver flags for encryption at rest and audit logging.
  *
  * Upstream: cmd/kube-apiserver/app/options
- * Left out: several API servers that were told different things (the one that was started last counts), and that nobody can read what was
- * encrypted with a key that is not there any more.
+ * Left out: API servers with different flags (the last one started applies), and read failures after an encryption key
+ * is removed.
  */
 import type { Pod } from '../../api/types.generated.ts'
 import type { Rule } from '../../apiserver/told.ts'
@@ -20,7 +20,7 @@ import type { Component } from './slice.ts'
 
 const SERVER = 'kube-apiserver'
 
-/** The Pod of a component on its machine. */
+/** The static Pod of a component. */
 export const podOf = ({ manifests = [] }: Machine, component: Component): Pod | undefined =>
   manifests.find(({ metadata }) => metadata.labels?.component === component)
 
@@ -31,7 +31,7 @@ const flagIn = (pod: Pod | undefined, name: string): string | undefined =>
 
 const flagOf = (machine: Machine, name: string): string | undefined => flagIn(serverOn(machine), name)
 
-/** The text of the file that a flag of a component names. */
+/** Reads the file that a component's flag refers to. */
 export function textBehind(machine: Machine, flag: string, component: Component = SERVER): string | undefined {
   const pod = podOf(machine, component)
   const path = flagIn(pod, flag)
@@ -44,7 +44,10 @@ function encryptionOn(machine: Machine): readonly Encryption[] {
   return read && 'found' in read ? read.found : []
 }
 
-/** From now on it keeps things otherwise; what was written before stays as it is until it is written again. */
+/**
+ * A new encryption configuration applies to later writes. Existing objects keep their encoding until they are
+ * rewritten.
+ */
 function withEncryption(world: World, machine: Machine): World {
   const { encryption = [], ...plane } = planeOf(world)
   const now = encryptionOn(machine)
@@ -60,7 +63,7 @@ function rulesOn(machine: Machine): readonly Rule[] {
   return read && 'found' in read ? read.found : []
 }
 
-/** An API server has just come up on this machine. */
+/** Applies the flags of an API server that has just started. */
 export function serverBegan(before: World, name: string): World {
   const machine = getSorted(before.machines, name)!
   const world = withEncryption(before, machine)
@@ -71,7 +74,7 @@ export function serverBegan(before: World, name: string): World {
   return { ...world, server: { ...server, told: { rules, said: [], sealedSince } } }
 }
 
-/** What a container writes below this path lies on its machine. */
+/** Maps a path in the container to the host, through its hostPath mounts. */
 function onMachine({ spec }: Pod, path: string): string | undefined {
   const mount = spec.containers[0]?.volumeMounts?.find(({ mountPath }) => `${path}/`.startsWith(`${mountPath}/`))
   const base = spec.volumes?.find(({ name }) => name === mount?.name)?.hostPath?.path
@@ -86,7 +89,7 @@ function logged(machine: Machine, pod: Pod, text: string, now: Millis): Machine 
   return { ...machine, files: withText(machine.files, [place, (fileOn(machine, place)?.text ?? '') + text]) }
 }
 
-/** What was written down goes where the server was told: `-` is its own output. */
+/** Flushes audit events to `--audit-log-path`; `-` means stdout. */
 export function tellAudit(world: World): World {
   const { told } = world.server
   if (!told?.said.length) return world
@@ -97,23 +100,21 @@ export function tellAudit(world: World): World {
   return pod ? withMachine(next, name!, logged(machine, pod, told.said.join(''), world.now)) : next
 }
 
-// ---- what lies in etcd ----
-
 const LETTERS = 0x60
 
-/** `deployments.apps` */
+/** Whether a resource such as `deployments.apps` matches one of the patterns. */
 const isMeant = (resource: string, patterns: readonly string[]): boolean => {
   const group = resource.includes('.') ? resource.slice(resource.indexOf('.')) : '.'
   return patterns.some((pattern) => pattern === resource || pattern === `*${group}` || pattern === '*.*')
 }
 
-/** Nobody can read it, and it is the same each time one looks. */
+/** A deterministic stand-in for ciphertext. This is not real encryption. */
 const sealed = (text: string): string =>
   Array.from(text, (letter, at) => String.fromCharCode(((letter.charCodeAt(0) * 31 + at * 17) % LETTERS) + 0x80)).join(
     '',
   )
 
-/** As it lies there, by what was so when it was written. */
+/** The stored value, under the encryption configuration in effect when it was written. */
 export function keptAs(world: World, resource: string, version: number, text: string): string {
   const { encryption = [] } = planeOf(world)
   const era = encryption.findLast(({ since }) => since < version)

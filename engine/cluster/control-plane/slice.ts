@@ -1,6 +1,6 @@
 /**
- * A control plane that runs on machines of its own cluster, as kubeadm makes it. What the containers of its Pods do is done by the rest of the
- * world; here is kept which of them run, how the members of etcd stand to one another, and who leads where only one may work.
+ * The state of a control plane that runs on the cluster's own machines, as kubeadm sets it up: the running components,
+ * the etcd members and the elected leaders.
  */
 import type { Members } from '../../etcd/raft/group.ts'
 import type { RaftFact } from '../../etcd/raft/member.ts'
@@ -9,12 +9,12 @@ import type { Encryption } from '../../images/server-files.ts'
 import type { Sorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
-/** Of several copies of these only one works: the one that holds the Lease of this name. */
+/** Components that use leader election. Only the holder of the Lease with this name is active. */
 export type Elected = 'kube-controller-manager' | 'kube-scheduler'
 
 export type Component = 'etcd' | 'kube-apiserver' | Elected
 
-/** The components that run on a machine. Each start is another life: nobody remembers the one before. */
+/** The components running on a machine, each with an instance ID that changes on every restart. */
 export type Running = Partial<Readonly<Record<Component, string>>>
 
 export interface Holder {
@@ -24,18 +24,18 @@ export interface Holder {
 }
 
 export interface Leadership {
-  /** Undefined until somebody has ever led. */
+  /** Undefined until the first election. */
   readonly holder?: Holder
-  /** Since when nobody renews the Lease; null while somebody does. */
+  /** When renewals stopped; null while the Lease is being renewed. */
   readonly freeSince: Millis | null
 }
 
 export interface OwnKey {
   readonly value: string
-  /** Revisions. */
+  /** The create and modification revisions. */
   readonly created: number
   readonly modified: number
-  /** How often it was written. */
+  /** The number of writes to the key. */
   readonly version: number
 }
 
@@ -46,47 +46,47 @@ export interface Snapshot {
   readonly keys?: Sorted<OwnKeys>
 }
 
-/** What is known of the room that etcd takes, beside what is in it. */
+/** etcd's storage usage beyond its live data. */
 export interface Space {
-  /** Older revisions are forgotten. */
+  /** The compaction revision. */
   readonly compacted: number
-  /** Values of people's own that were replaced or removed since. */
+  /** Bytes of user values overwritten or deleted since the last compaction. */
   readonly garbage: number
-  /** How large the members' files were when they were largest. */
+  /** The high-water mark of each member's database file. */
   readonly files: Sorted<number>
-  /** The member that has no room left. */
+  /** The member that raised the NOSPACE alarm. */
   readonly alarm?: string
 }
 
 export interface ControlPlane {
-  /** By machine. */
+  /** Keyed by machine name. */
   readonly etcd: Members
   readonly running: Sorted<Running>
   readonly leaders: Readonly<Record<Elected, Leadership>>
-  /** The latest revision that is in the log. */
+  /** The latest revision in the Raft log. */
   readonly logged: number
-  /** What people keep in etcd beside the cluster, as each member has it. */
+  /** The keys that users wrote directly, per member. */
   readonly keys?: Sorted<OwnKeys>
-  /** What was stored when snapshots were made, by their sums. */
+  /** Snapshot contents, by hash. */
   readonly snapshots?: Sorted<Snapshot>
   readonly space?: Space
-  /** How API servers have kept what is secret, and after which revisions. */
+  /** The history of encryption configurations, each with the revision after which it applies. */
   readonly encryption?: readonly { readonly since: number; readonly how: readonly Encryption[] }[]
-  /** The data directory that was restored last, and from which snapshot. */
+  /** The data directory and snapshot hash of the last restore. */
   readonly restored?: string
-  /** The API servers' addresses, as the Service `kubernetes` leads to them. */
+  /** The API server addresses in the endpoints of the `kubernetes` Service. */
   readonly endpoints: readonly string[]
-  /** When they are written next; in the past when nothing is to be written. */
+  /** When the endpoints are next updated; in the past if no update is pending. */
   readonly endpointsDue: Millis
 }
 
 export type ControlPlaneEvent =
-  /** Everything is in place, and the machines take over. */
+  /** The preset is complete and the machines take over. */
   | { readonly type: 'kubeadm/finished'; readonly machines: readonly string[] }
   | { readonly type: 'etcd/happened'; readonly member: string; readonly fact: RaftFact }
-  /** It has written this to its log. */
+  /** A member wrote to its container log. */
   | { readonly type: 'etcd/said'; readonly member: string; readonly text: string }
-  /** Somebody may take a Lease that nobody has renewed since. */
+  /** A Lease that has not been renewed since `since` can be acquired. */
   | { readonly type: 'lease/expired'; readonly lease: Elected; readonly since: Millis }
   | { readonly type: 'endpoints/due' }
 

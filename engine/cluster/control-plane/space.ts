@@ -1,10 +1,10 @@
 /**
- * How much room etcd takes. Every revision is kept until somebody says which may be forgotten (compaction), and the file becomes smaller only
- * when it is written anew (defragmentation). When it has reached its quota there is an alarm, and nothing more is written until somebody has
- * made room and says so.
+ * etcd's database size and quota. Old revisions use space until compaction, and the file shrinks only on
+ * defragmentation. At the quota, the NOSPACE alarm blocks writes until space is freed and the alarm is disarmed.
  *
  * Upstream: go.etcd.io/etcd, server/storage/quota.go, server/storage/mvcc/kvstore_compaction.go
- * Left out: what the API server has replaced takes no room, as if it let old revisions be forgotten at once and not every five minutes.
+ * Left out: old revisions of API objects use no space, as if the API server compacted continuously instead of every
+ * five minutes.
  */
 import type { KubeObject } from '../../api/object.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -16,10 +16,10 @@ import type { Space } from './slice.ts'
 
 const PAGE = 4096
 
-/** Objects never change, they are replaced: each is weighed once. */
+/** Objects are immutable, so their size is cached. */
 const weights = new WeakMap<object, number>()
 
-/** About as much as it takes there; its own text would take long to make. */
+/** Estimates the stored size, because encoding the object would be slow. */
 function weightOf(object: KubeObject): number {
   const known = weights.get(object)
   if (known !== undefined) return known
@@ -37,7 +37,7 @@ const withSpace = (world: World, change: Partial<Space>): World => ({
   controlPlane: { ...planeOf(world), space: { ...spaceOf(world), ...change } },
 })
 
-/** What is there now, and what people have replaced or removed and is not forgotten yet; in whole pages. */
+/** Live data plus uncompacted user values, rounded up to whole pages. */
 export function bytesInUse(world: World, member: string): number {
   const store = storeOf(world)
   let bytes = 20 * PAGE + spaceOf(world).garbage
@@ -47,13 +47,13 @@ export function bytesInUse(world: World, member: string): number {
   return PAGE * Math.ceil(bytes / PAGE)
 }
 
-/** The file is as large as what was in it when that was most. */
+/** The file size is the high-water mark of the bytes in use. */
 export const bytesOfFile = (world: World, member: string): number =>
   Math.max(getSorted(spaceOf(world).files, member) ?? 0, bytesInUse(world, member))
 
 export const compactedAt = (world: World): number => spaceOf(world).compacted
 
-/** Revisions before this one are forgotten, where they are not the latest of their key. The files keep their size. */
+/** Drops superseded revisions before this one. The files keep their size. */
 export function compacted(world: World, revision: number): World {
   const files = sortedKeys(planeOf(world).etcd).reduce(
     (all, member) => setSorted(all, member, bytesOfFile(world, member)),
@@ -62,15 +62,12 @@ export function compacted(world: World, revision: number): World {
   return withSpace(world, { compacted: revision, garbage: 0, files })
 }
 
-/** The member has written its file anew. */
 export const defragmented = (world: World, member: string): World =>
   withSpace(world, { files: setSorted(spaceOf(world).files, member, 0) })
 
-/** A value of somebody's own was replaced or removed, and takes room until revisions are forgotten. */
+/** Accounts for an overwritten or deleted user value, which uses space until compaction. */
 export const withGarbage = (world: World, bytes: number): World =>
   withSpace(world, { garbage: spaceOf(world).garbage + bytes })
-
-// ---- the quota ----
 
 export const NO_SPACE = 'etcdserver: mvcc: database space exceeded'
 
@@ -84,7 +81,7 @@ export function quotaOf({ machines }: World, member: string): number {
   return Number(flag?.slice(FLAG.length) ?? 0) || USUAL_QUOTA
 }
 
-/** The member that has no room left; undefined while all have. */
+/** The member that raised the NOSPACE alarm, if any. */
 export const alarmIn = (world: World): string | undefined => planeOf(world).space?.alarm
 
 export const hasRoom = (world: World, member: string, bytes: number): boolean =>
@@ -92,14 +89,16 @@ export const hasRoom = (world: World, member: string, bytes: number): boolean =>
 
 export const alarmed = (world: World, alarm: string): World => withSpace(world, { alarm })
 
-/** Somebody writes all the time: where nobody has made room, the alarm is back before one looks. */
+/** Disarms the alarm if space was freed. Otherwise the cluster's constant writes would raise it again at once. */
 export function disarmed(world: World): World {
   const { alarm, ...space } = spaceOf(world)
   if (alarm === undefined || !hasRoom(world, alarm, 2 * PAGE)) return world
   return { ...world, controlPlane: { ...planeOf(world), space } }
 }
 
-/** Weighing everything takes a while: it is done now and then, and not where the quota is out of reach. */
+/**
+ * Measuring the store is slow, so the quota is checked only every so many revisions, and never with the default quota.
+ */
 const OFTEN = 16
 
 export function watchingQuota(world: World, member: string): World {

@@ -1,7 +1,7 @@
 /**
- * What a search does to the cluster's programs: it kills them, keeps news from them and loses their requests, and in the end mends all.
+ * Faults in cluster components: crashes, stalled or dropped watches and lost requests, and recovery from all of them.
  *
- * Upstream: nothing; these are the troubles that its programs are written to survive
+ * Upstream: no counterpart; these are the failures that its components are designed to tolerate.
  */
 import { behindSince, restarted } from '../../client/informed.ts'
 import { calmed } from '../../controllers/cloud/cloud.ts'
@@ -33,7 +33,7 @@ function crashComponent(world: World, { client, restartAfter, afterWrites }: Cra
 export const kill = (world: World, client: string): World =>
   withFaults(forgetPlans(world, client), { down: setSorted(world.faults.down, client, true as const) })
 
-/** What runs on the machine runs on without it. */
+/** The containers keep running without the kubelet. */
 const killKubelet = (world: World, name: string): World =>
   machineOf(world, name).kubelet.running ? onMachineFact(world, name, { type: 'kubelet/stopped' }) : world
 
@@ -54,7 +54,7 @@ export function startComponent(world: World, client: string): World {
 const startKubelet = (world: World, name: string): World =>
   machineOf(world, name).kubelet.running ? world : onMachineFact(world, name, { type: 'kubelet/started' })
 
-/** From now on a controller knows no more than what it has seen. */
+/** Freezes a client's informer cache. */
 function stall(world: World, client: string): World {
   const stalled = withFaults(world, { stalled: setSorted(world.faults.stalled, client, true as const) })
   const informed = getSorted(world.controllers, client)
@@ -65,7 +65,7 @@ function stall(world: World, client: string): World {
 const resume = (world: World, client: string): World =>
   sendNews(withFaults(world, { stalled: deleteSorted(world.faults.stalled, client) }), client)
 
-/** At no revision that the server's history could go on from. */
+/** A revision that no watch can resume from, which forces a relist. */
 const NOWHERE = -1
 
 function dropWatch(world: World, client: string): World {
@@ -79,7 +79,7 @@ function dropWatch(world: World, client: string): World {
   return sendNews(withCohort(world, client, { ...cohort, seen: { ...cohort.seen, revision: NOWHERE } }), client)
 }
 
-/** Everything that is broken is mended: what a search does before it asks whether the cluster recovers. */
+/** Clears all faults. A check does this before it tests that the cluster recovers. */
 function calm(world: World): World {
   const { down, stalled } = world.faults
   let next = withFaults(world.cloud ? { ...world, cloud: calmed(world.cloud) } : world, { ...NO_FAULTS, down })

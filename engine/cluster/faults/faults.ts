@@ -1,8 +1,8 @@
 /**
- * What breaks, and what heals it. A fault is a fact like any other, so it can be drawn by a search, typed by a teacher, chosen in
- * the page, shrunk and replayed. Here are machines and links; what a search does to programs is in component-faults.ts.
+ * Fault injection for machines and network links; component-faults.ts covers components. Faults are ordinary facts, so
+ * they can be generated, typed, shrunk and replayed.
  *
- * Left out: disks that fill, clocks that drift.
+ * Left out: faults that fill a disk or skew a clock.
  */
 
 import { deleteSorted, setSorted } from '../../std/sorted.ts'

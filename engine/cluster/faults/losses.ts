@@ -1,15 +1,15 @@
-/** Requests that get lost on the way, as many as a fault said, and clients that die of having sent one. */
+/** Faults that act on a client's requests: losing them, and crashing the client after a number of writes. */
 import { schedule } from '../../std/agenda.ts'
 import { deleteSorted, getSorted, setSorted } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
 
 export interface LostRequest {
   readonly world: World
-  /** The request itself got through. */
+  /** The request took effect and only the response was lost. */
   readonly answer: boolean
 }
 
-/** Whether the next request of this client is lost; undefined when it is not. */
+/** Consumes one pending loss for this client; undefined if its request is not lost. */
 export function loseRequest(world: World, client: string): LostRequest | undefined {
   const lost = getSorted(world.faults.losing, client)
   if (!lost) return undefined
@@ -21,11 +21,11 @@ export function loseRequest(world: World, client: string): LostRequest | undefin
   return { world: { ...world, faults: { ...world.faults, losing } }, answer: lost.answer }
 }
 
-/** Between its last write and its death a client gets nothing more through. */
+/** Whether the client has made its last write before a pending crash. It then sends nothing more. */
 export const isDying = (world: World, client: string): boolean =>
   (getSorted(world.faults.doomed, client)?.writes ?? 0) < 0
 
-/** One more request of this client has been carried out: it may have been the last before it is killed. */
+/** Counts a write toward a pending crash, and schedules the crash after the last one. */
 export function survive(world: World, client: string): World {
   const doom = getSorted(world.faults.doomed, client)
   if (!doom) return world

@@ -24,7 +24,7 @@ const belongsTo =
     ('machine' in fact && fact.machine === name && !fact.type.startsWith('machine/')) ||
     ('from' in fact && fact.from === name)
 
-/** Whatever it was going to do is forgotten. */
+/** Removes the scheduled facts of a client or machine. */
 export const forgetPlans = (world: World, name: string): World => ({
   ...world,
   agenda: withoutItems(world.agenda, belongsTo(name)),
@@ -43,10 +43,10 @@ export function crash(world: World, name: string): World {
   return withFaults(dark, { down: setSorted(world.faults.down, name, true as const) })
 }
 
-/** From the power switch to the kubelet. */
+/** The time from power-on until the kubelet starts. */
 const BOOTING: Millis = seconds(15)
 
-/** A machine that has power already goes on as it is, and one that was given back stays away. */
+/** Does nothing for a machine that is already running or whose instance was deleted. */
 export function boot(world: World, name: string): World {
   if (getSorted(world.faults.down, name) !== true) return world
   const powered = withFaults(world, { down: deleteSorted(world.faults.down, name) })

@@ -8,7 +8,7 @@ import { expositionText } from '../../metrics/exposition/text.ts'
 import { storeOf, type World } from '../world.ts'
 import { METRICS, stored } from './asked.ts'
 
-/** Whether it is alive is not measured. */
+/** livez has no SLI metrics. */
 const MEASURED = { healthz: CHECKS['healthz']!, readyz: CHECKS['readyz']! }
 
 export function apiServerPage(world: World, path: string): BehindAnswer {

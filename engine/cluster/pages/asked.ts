@@ -1,4 +1,4 @@
-/** What every page is made from, and the forms in which pages come. */
+/** The request type and response builders for component HTTP endpoints. */
 import type { Draft, KubeObject, ResourceName } from '../../api/object.ts'
 import { looking } from '../../apiserver/bootstrap/look.ts'
 import { listObjects } from '../../etcd/store.ts'
@@ -13,11 +13,11 @@ export interface Asked {
   readonly machine: string
   readonly pod: string
   readonly port: number
-  /** Without its query. */
+  /** Without the query string. */
   readonly path: string
 }
 
-/** Undefined: the program answers by itself. */
+/** Returns undefined to let the Pod's own program handle the request. */
 export type Pages = (asked: Asked) => HttpResponse | undefined
 
 const TEXT = 'text/plain; charset=utf-8'
@@ -39,7 +39,7 @@ export const json = (value: unknown, indent?: number): HttpResponse =>
 
 export const metrics = (families: readonly Family[]): HttpResponse => page(METRICS, expositionText(families))
 
-/** Everything of a kind, with what every cluster has from its beginning. */
+/** Lists all objects of a resource, including bootstrap objects. */
 export const stored =
   (world: World) =>
   (resource: ResourceName): readonly KubeObject[] =>

@@ -1,9 +1,9 @@
 /**
- * Who may read the pages of a program: those on ports with TLS are for whoever may do what they are about, as the API server says. A kubelet
- * wants to know who asks; the others take nobody for somebody who may do little.
+ * Delegated authentication and authorization for the components' TLS ports. The kubelet rejects anonymous requests; the
+ * others authorize them as system:anonymous.
  *
  * Upstream: pkg/kubelet/server/auth.go, staging/src/k8s.io/apiserver/pkg/server/options
- * Left out: for how long an answer of the API server is believed.
+ * Left out: caching of authentication and authorization results.
  */
 import { isStatus } from '../../api/status.ts'
 import { lookingAtPolicy } from '../../apiserver/bootstrap/look.ts'
@@ -18,7 +18,7 @@ import { type Asked, json, type Program, text } from './asked.ts'
 
 const SECURE_PORTS: readonly number[] = [10_250, 10_257, 10_259]
 
-/** Undefined for whoever shows something that is not true. */
+/** Returns undefined for invalid credentials. */
 function whoAsks(world: World, request: HttpRequest): User | undefined {
   const headers = Object.fromEntries(request.headers.map(([name, value]) => [name.toLowerCase(), value]))
   const { certificate, method, path, body } = request
@@ -32,7 +32,7 @@ const may = (world: World, user: User, asked: Partial<Attributes>): boolean => {
   return isAllowed(lookingAtPolicy(world.server, user, atOf(world)).store, { ...about, ...asked })
 }
 
-/** Parts of a Node of which each is enough. */
+/** The Node subresources for a path. Access to any one of them is sufficient. */
 function partsOf(path: string): readonly string[] {
   const root = path.split('/')[1]
   if (root === 'metrics' || root === 'stats') return [root]
@@ -58,7 +58,7 @@ function refusalOfOthers({ world, path }: Asked, user: User | undefined): HttpRe
   return status(403, 'Forbidden', `forbidden: User "${user.name}" cannot get path "${path}"`, { details: {} })
 }
 
-/** Why somebody may not read this; undefined if he may. */
+/** The error response if access is denied; otherwise undefined. */
 export function refusalAt(asked: Asked, program: Program, request: HttpRequest): HttpResponse | undefined {
   if (!SECURE_PORTS.includes(asked.port)) return undefined
   if (!request.isSecure) return NOT_SECURE

@@ -1,6 +1,6 @@
 /**
- * The pages on which programs of the cluster tell of themselves. They are worked out from the world when somebody reads them; no program
- * counts anything for it.
+ * The health, metrics and debug endpoints of cluster components. Responses are computed from the world on request; no
+ * component keeps counters.
  */
 import type { BehindAnswer, PageQuestion } from '../../apiserver/server.ts'
 import { listenerOn } from '../../node/kubelet/local-request.ts'
@@ -32,14 +32,14 @@ interface Server {
   readonly port: number
 }
 
-/** Who listens there: a program of the machine itself, or one in a Pod. */
+/** The program that listens on the port, on the host or in a Pod. */
 function programAt(world: World, { machine, pod, port }: Server): string {
   if (isProgram(pod)) return pod
   const record = recordIn(machineOf(world, machine), pod)
   return (record && listenerOn(record, port)?.program) ?? ''
 }
 
-/** Undefined for servers that are not of the cluster, and for what such a one answers by itself. */
+/** Returns undefined if the server is not a cluster component, or handles the request itself. */
 export function answerAt(world: World, to: Server, request: HttpRequest): HttpResponse | undefined {
   const program = programAt(world, to)
   if (!isProgram(program)) return undefined
@@ -63,6 +63,9 @@ function kubeletOf(world: World, machine: string, path: string): BehindAnswer {
   return { code, body, contentType: headers[0]?.[1] ?? '' }
 }
 
-/** For the API server, of itself and of kubelets: it has asked already whether one may know. */
+/**
+ * Serves the API server's own endpoints and those it proxies to a kubelet. The API server has already authorized the
+ * request.
+ */
 export const answerServer = (world: World, { program, machine = '', path }: PageQuestion): BehindAnswer =>
   program === 'kubelet' ? kubeletOf(world, machine, path) : apiServerPage(world, path)

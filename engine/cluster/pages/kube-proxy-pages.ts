@@ -1,8 +1,8 @@
 /**
- * What kube-proxy tells its own machine on port 10249, and balancers on 10256: whether to send anything here.
+ * kube-proxy's metrics endpoint (port 10249) and its health check for load balancers (port 10256).
  *
  * Upstream: cmd/kube-proxy/app/server.go, pkg/proxy/healthcheck/proxy_health.go
- * Left out: a proxy that is late with its rules; `/configz`.
+ * Left out: failing health checks when rule syncs are late; `/configz`.
  */
 import type { Node } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
@@ -22,7 +22,7 @@ function measured({ world, machine }: Asked) {
 
 const LEAVING = 'ToBeDeletedByClusterAutoscaler'
 
-/** Nobody is sent to a node that is about to go. */
+/** A node that is being deleted receives no load balancer traffic. */
 function isEligible({ world, machine }: Asked): boolean {
   const node = getObject(cohortOf(world, 'kube-proxies').seen, 'nodes', machine) as Node | undefined
   const isLeaving = node?.spec?.taints?.some(({ key }) => key === LEAVING) ?? false

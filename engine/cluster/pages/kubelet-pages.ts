@@ -1,8 +1,9 @@
 /**
- * What a kubelet answers on port 10250 to those who may know, and on 10248 to its own machine: whether it is well.
+ * The kubelet's authenticated API (port 10250) and local health check (port 10248).
  *
  * Upstream: pkg/kubelet/server/server.go
- * Left out: logs of the system, and what `kubectl logs`, `exec` and the like ask, which goes another way; profiling, `/flagz` and `/statusz`.
+ * Left out: system logs, profiling, `/flagz` and `/statusz`. Container logs and exec are served only through the API
+ * server.
  */
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
@@ -33,7 +34,7 @@ const measuredAt = ({ world, machine }: Asked): MeasuredMachine =>
 
 const SOURCES = { 'kubernetes.io/config.source': 'api' }
 
-/** As it knows them: it notes from where it has them. */
+/** The kubelet's own Pod list, annotated with each Pod's config source. */
 function podsOn({ world, machine }: Asked) {
   const items = recordsIn(machineOf(world, machine)).map(({ pod, status }) => ({
     metadata: { ...pod.metadata, annotations: { ...SOURCES, ...pod.metadata.annotations } },

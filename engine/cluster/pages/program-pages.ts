@@ -1,4 +1,6 @@
-/** `/metrics` of the programs that run in Pods: those of a control plane on machines, and CoreDNS. */
+/**
+ * The `/metrics` endpoints of components that run in Pods: kube-controller-manager, kube-scheduler, etcd and CoreDNS.
+ */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { controllerManagerMetrics, type Queued } from '../../metrics/exposition/controllers.ts'
@@ -23,7 +25,7 @@ function startedAt({ world, machine, pod }: Asked): Millis {
 const leads = ({ world, machine }: Asked, program: 'kube-controller-manager' | 'kube-scheduler'): boolean =>
   world.controlPlane?.leaders[program].holder?.machine === machine
 
-/** Of several copies only the one that leads has anything to do. */
+/** Only the leader reports the component's own metrics. */
 const ofElected = (asked: Asked, program: 'kube-controller-manager' | 'kube-scheduler', own: () => readonly Family[]) =>
   metrics([
     ...programMetrics(startedAt(asked)),

@@ -1,6 +1,6 @@
 /**
- * Machines without a cluster, as one has them before `kubeadm init`: the container runtime runs, kubeadm is installed, and the kubelet is
- * started again and again, for nobody has told it anything.
+ * Machines before `kubeadm init`: the container runtime runs, kubeadm is installed, and the kubelet is in a restart
+ * loop because it has no configuration.
  *
  * Upstream: the packages of pkgs.k8s.io
  */
@@ -18,13 +18,13 @@ import { type ClusterShape, emptyWorld } from './cluster.ts'
 import { placesFor } from './kubeadm.ts'
 
 export interface Bare extends Omit<ClusterShape, 'machines'> {
-  /** Beside those for the control plane. */
+  /** The number of worker machines. */
   readonly workers: number
-  /** One when it is not said. Several have a balancer before them, which is no machine of the cluster. */
+  /** Defaults to 1. Several control plane machines get an external load balancer. */
   readonly controlPlanes?: number
 }
 
-/** Nobody has a kubeconfig before there is a cluster. */
+/** There is no kubeconfig until the cluster exists. */
 function withoutKubeconfig(world: World): World {
   const terminal = terminalOf(world, 'main')
   return withTerminal(world, 'main', { ...terminal, files: deleteSorted(terminal.files, `${HOME}/.kube/config`) })

@@ -1,8 +1,8 @@
 /**
- * Ready-made clusters: what `kubeadm init` and some `kubeadm join` leave behind, as a world in which the nodes are ready and the
- * system's own Pods run. The control plane runs beside the machines; kubeadm.ts makes clusters where it runs on some of them.
+ * Builds a cluster in the state after `kubeadm init` and `kubeadm join`. The control plane runs outside the nodes, as
+ * in a managed cluster; kubeadm.ts builds clusters that run it in static Pods.
  *
- * Left out: kube-proxy and Flannel as DaemonSets (they are parts of each machine).
+ * Left out: kube-proxy and Flannel as DaemonSets (they are built into each machine).
  */
 import type { Draft } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
@@ -30,21 +30,21 @@ import { NO_FAULTS, type World } from '../world.ts'
 export interface ClusterShape {
   readonly seed?: number
   readonly machines?: readonly MachineSpecification[]
-  /** CoreDNS; true when not given. */
+  /** Whether to install CoreDNS. Defaults to true. */
   readonly addons?: boolean
   readonly controllerSettings?: ControllerSettings
-  /** Files in the learner's home directory. */
+  /** Files in the user's home directory. */
   readonly files?: Readonly<Record<string, string>>
-  /** When it begins; 0, which is `EPOCH`, when not given. */
+  /** The start time. Defaults to 0, which is `EPOCH`. */
   readonly now?: Millis
-  /** Whoever rents out the machines. */
+  /** The cloud provider. */
   readonly cloud?: Cloud
 }
 
-/** The addresses of machines begin here; the API server's is the one before. */
+/** The host number of the first node IP. The API server has the one before it. */
 const FIRST_ADDRESS = 3
 
-/** `node-1`, `node-2`, …, each with 2 CPUs and 4 GiB unless said otherwise. */
+/** `node-1`, `node-2`, …, with 2 CPUs and 4 GiB each by default. */
 export const nodes = (count: number, each: Partial<MachineSpecification> = {}): readonly MachineSpecification[] =>
   Array.from({ length: count }, (_, index) => {
     const host = index + FIRST_ADDRESS
@@ -52,10 +52,10 @@ export const nodes = (count: number, each: Partial<MachineSpecification> = {}): 
     return { memoryBytes: 4 * 1024 ** 3, ...each, name: `node-${index + 1}`, address }
   })
 
-/** Kept for what the control plane writes before anything else, and what is worked out when somebody looks. */
+/** Revisions reserved for bootstrap objects, which are created lazily. */
 const FIRST_REVISIONS = 250
 
-/** An API server that has just come up for the first time. */
+/** A new API server with an empty store. */
 export const firstServer = (now: Millis): ApiServer =>
   newApiServer({ ...emptyStore(), revision: FIRST_REVISIONS }, { at: now, written: [] })
 
@@ -89,7 +89,7 @@ export function emptyWorld({
   }
 }
 
-/** The API server's own identity, under which it makes what must be there before anyone can be authorized. */
+/** The API server's loopback identity, which creates objects before RBAC is set up. */
 const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] }
 
 const RESOURCES: Readonly<Record<string, string>> = {
@@ -145,7 +145,7 @@ const kubernetesService: Draft = {
 
 const SERVER_PORTS = [{ name: 'https', port: SERVER_PORT, protocol: 'TCP' }]
 
-/** No controller looks after these: the API server itself says where it is. */
+/** The API server maintains these endpoints itself; no controller does. */
 const kubernetesEndpoints: Draft = {
   apiVersion: 'v1',
   kind: 'Endpoints',
@@ -162,7 +162,7 @@ const kubernetesSlice: Draft = {
   ports: SERVER_PORTS,
 }
 
-/** What an API server makes that finds nothing stored; with CoreDNS, where that is wanted. */
+/** Creates the system namespaces, PriorityClasses and `kubernetes` Service, and optionally CoreDNS. */
 export function bootstrap(world: World, addons: boolean): World {
   let next = world
   for (const name of ['kube-system', 'kube-public', 'default', 'kube-node-lease']) next = create(next, namespace(name))

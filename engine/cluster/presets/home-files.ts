@@ -1,4 +1,4 @@
-/** Manifests that lie in the home directory of a named cluster: one Pod, one Deployment with its Service, one application of three parts. */
+/** Example manifests in a preset's home directory: a Pod, a Deployment with a Service, and the three-tier guestbook. */
 
 export const HELLO = `apiVersion: v1
 kind: Pod
@@ -63,7 +63,7 @@ const labelLines = (labels: Part['labels'], indent: string): string =>
     .map(([key, value]) => `${indent}${key}: ${value}\n`)
     .join('')
 
-/** A Deployment and the Service before it. */
+/** A Deployment and its Service. */
 const part = ({ name, labels, replicas, image, port }: Part): string => `apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-/** Clusters on rented machines. */
+/** Clusters on cloud instances. */
 
 import { newCloud } from '../../controllers/cloud/cloud.ts'
 import { drawing } from '../../std/draw.ts'
@@ -8,12 +8,12 @@ import { act, settle } from '../run.ts'
 import type { World } from '../world.ts'
 import { type ClusterShape, newCluster, nodes } from './cluster.ts'
 
-/** A cluster whose machines are about to start, and nobody yet speaks with their provider. */
+/** A cloud cluster whose machines are about to start, without a cloud-controller-manager. */
 export function bareCloudCluster({ machines = nodes(3), seed = 1, ...shape }: ClusterShape): World {
   return newCluster({ ...shape, seed, machines: machines.map(inCloud), cloud: newCloud(machines, drawing(seed)) })
 }
 
-/** The same, when its cloud-controller-manager is installed and has done its first work. */
+/** A cloud cluster whose cloud-controller-manager is installed and has initialized the nodes. */
 export function cloudCluster(shape: ClusterShape): World {
   const bare = bareCloudCluster(shape)
   const started = settle(bare, bare.now + minutes(5))

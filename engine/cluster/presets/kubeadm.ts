@@ -1,9 +1,10 @@
 /**
- * A cluster as `kubeadm init` and `kubeadm join --control-plane` make it: the control plane runs in static Pods on machines of its own, each with
- * its etcd. Three of them have a balancer before them, on a machine that is no node.
+ * A cluster as `kubeadm init` and `kubeadm join --control-plane` build it: static control plane Pods with stacked etcd.
+ * Several control plane nodes get an external load balancer.
  *
  * Upstream: cmd/kubeadm/app/phases
- * Left out: Flannel as a DaemonSet, and kube-proxy where nobody chose a version (they are parts of each machine).
+ * Left out: Flannel as a DaemonSet, and kube-proxy as one unless a version is specified (both are built into each
+ * machine).
  */
 import type { Draft } from '../../api/object.ts'
 import { isFailure } from '../../api/status.ts'
@@ -28,8 +29,8 @@ const POD_SUBNET = '10.244.0.0/16'
 const LABELS = { [ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' }
 
 /**
- * Machines for a control plane, and then the workers. One alone is found where the API server always is; several have addresses of their own, and a
- * balancer before them.
+ * The control plane machines, then the workers. A single control plane node has the API server's address; with several,
+ * the load balancer has it.
  */
 export function placesFor(
   leading: readonly string[],
@@ -48,7 +49,7 @@ export function placesFor(
 const leadingNames = (count: number): readonly string[] =>
   count === 1 ? ['control-plane'] : Array.from({ length: count }, (_, at) => `control-plane-${at + 1}`)
 
-/** The kubelets that are about to start are of this version. */
+/** Sets the version of all kubelets before they start. */
 const withKubelets = (world: World, version: string): World =>
   sortedValues(world.machines).reduce(
     (next, machine) => withMachine(next, machine.name, { ...machine, kubelet: { ...machine.kubelet, version } }),
@@ -68,17 +69,17 @@ const create = (world: World, object: Draft, resource: string, namespace?: strin
   return next
 }
 
-/** Until then kubelets fetch and start what lies in their directories. */
+/** The time that the kubelets need to start the static Pods. */
 const FINISHED = seconds(45)
 
 export interface Stacked extends Omit<ClusterShape, 'machines'> {
   readonly controlPlanes: number
   readonly workers: number
-  /** The latest when not given: `v1.35.7` */
+  /** For example `v1.35.7`. Defaults to the latest. */
   readonly version?: string
 }
 
-/** A cluster whose nodes are ready and whose machines have taken over. */
+/** A cluster with ready nodes and a running control plane. */
 export const stackedCluster = (stacked: Stacked): World =>
   settle(beginning(stacked), (stacked.now ?? 0) + minutes(5), minutes(1))
 

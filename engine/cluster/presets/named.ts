@@ -1,6 +1,6 @@
 /**
- * Clusters that have a name, so that a link, a command line or a lesson can ask for one: each with its machines ready and a home
- * directory with something in it to begin with. The same name and the same seed give the same world.
+ * The named cluster presets that links, the CLI and lessons refer to. The same name and seed always give the same
+ * world.
  */
 
 import { part } from '../../std/part.ts'
@@ -16,17 +16,17 @@ const controlPlane = part<typeof import('../control-plane/index.ts')>('control-p
 
 export interface Preset {
   readonly nodes: number
-  /** Machines on which the control plane runs; it runs beside all machines when there are none. */
+  /** The number of control plane machines. If unset, the control plane runs outside the nodes. */
   readonly controlPlanes?: number
-  /** Below the home directory. */
+  /** Paths are relative to the home directory. */
   readonly files: Readonly<Record<string, string>>
-  /** No cluster yet: kubeadm makes one of them. */
+  /** Machines without a cluster, for practicing kubeadm. */
   readonly bare?: true
-  /** On rented machines, with a cloud-controller-manager. */
+  /** Cloud instances with a cloud-controller-manager. */
   readonly inCloud?: true
 }
 
-/** What lies in everyone's home directory. */
+/** The default contents of the home directory. */
 export const HOME_FILES: Readonly<Record<string, string>> = {
   ...ADD_ONS,
   'guestbook.yaml': GUESTBOOK,
@@ -47,10 +47,10 @@ export const PRESETS: Readonly<Record<string, Preset>> = {
   'six-bare-machines': { nodes: 3, controlPlanes: 3, files: HOME_FILES, bare: true },
 }
 
-/** As `kubefold` and the page begin when nothing else is said. */
+/** The default for the CLI and the website. */
 export const DEFAULT_PRESET = 'three-nodes'
 
-/** The world a preset begins with, at `now` or when all worlds begin; undefined when there is none of that name. */
+/** The initial world of a preset; undefined for an unknown name. */
 export function presetWorld(name: string, seed: number, now: Millis = 0): World | undefined {
   const preset = Object.hasOwn(PRESETS, name) ? PRESETS[name] : undefined
   if (!preset) return undefined

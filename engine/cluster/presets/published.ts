@@ -1,6 +1,6 @@
 /**
- * The internet as far as the engine brings it along: what projects publish for people to install, by the addresses that their guides name
- * (whichever version is asked for, it is the one there is), and the first of all pages, which guides have a Pod fetch.
+ * URLs that work offline: the install manifests of well-known projects (one version each, whatever the URL requests)
+ * and http://info.cern.ch, which tutorials fetch from Pods.
  */
 import type { FetchFailure } from '../../images/program.ts'
 import { KNOWN_AUTHORITY } from '../../images/trust.ts'
@@ -10,14 +10,14 @@ import { ADD_ONS, FLANNEL, GATEWAY_API, VOLUME_SNAPSHOTS } from './add-ons.ts'
 
 const SNAPSHOTTER = /^kubernetes-csi\/external-snapshotter$/
 
-/** For a directory, the objects in it are in these files. */
+/** Builds the kustomization for a directory. */
 const kustomization = (...files: readonly string[]): string =>
   `apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n${files.map((file) => `- ${file}\n`).join('')}`
 
 const ofSnapshots = (pattern: RegExp): string =>
   kustomization(...Object.keys(VOLUME_SNAPSHOTS).filter((file) => pattern.test(file)))
 
-/** A file is found by its name wherever it is, or with the end of the way to it. */
+/** Matched by GitHub repository and path suffix. */
 const PUBLISHED: readonly (readonly [project: RegExp, file: string, text: string])[] = [
   [SNAPSHOTTER, 'client/config/crd/kustomization.yaml', ofSnapshots(/^snapshot\.storage/)],
   [SNAPSHOTTER, 'deploy/kubernetes/snapshot-controller/kustomization.yaml', ofSnapshots(/-controller\.yaml$/)],
@@ -39,7 +39,7 @@ const FIRST_PAGE = `<html><head></head><body><header>
 </body></html>
 `
 
-/** Of the repositories that guides have one add. */
+/** The signing keys of the apt repositories that installation guides add. */
 const KEYS = /^https:\/\/(?:pkgs\.k8s\.io\/.*\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/
 const KEY = '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nkubefold\n-----END PGP PUBLIC KEY BLOCK-----\n'
 
@@ -54,7 +54,7 @@ export function publishedAt(address: string): string | undefined {
     : PUBLISHED.find(([pattern, file]) => pattern.test(project) && address.endsWith(`/${file}`))?.[2]
 }
 
-/** For a program in a Pod, whose name server has an answer for everything that it does not know itself. */
+/** Fetches a bundled URL from a Pod. Any other URL fails to resolve. */
 export function pageFor(host: string, port: number, request: HttpRequest): HttpResponse | FetchFailure {
   const body = publishedAt(addressOf(host, port, request))
   return body === undefined

@@ -1,7 +1,4 @@
-/**
- * `cloud`: what the provider of the machines shows to whoever pays for them, and what can be done there. Every real provider has a page and a
- * command of its own for this; this one is the lesson's.
- */
+/** The `cloud` command: a CLI for the simulated cloud provider, in place of aws, az or gcloud. */
 import { atOnce, type Command, type Finished } from '../../shell/command.ts'
 import { getSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
 import { alignRows } from '../../std/table.ts'
@@ -49,7 +46,7 @@ const routes = ({ cloud }: World): readonly Row[] => [
   ...sortedEntries(cloud!.routes).map(([range, machine]) => [range.replace('_', '/'), machine]),
 ]
 
-/** Tables with something in them. */
+/** Formats the non-empty tables. */
 const listed = (world: World): string =>
   [machines, balancers, routes]
     .map((rowsOf) => rowsOf(world))
@@ -82,6 +79,6 @@ function run(desk: { world: World }, [, what, name = '']: readonly string[]): Fi
   return carryOut(desk, { do: deed[0], machine: name }, `${name} ${deed[1]}`)
 }
 
-/** Only where there is one. */
+/** Available only in a cluster with a cloud provider. */
 export const cloudCommand = (desk: { world: World }): Readonly<Record<string, Command>> =>
   desk.world.cloud ? { cloud: atOnce(({ argv }) => run(desk, argv), 'Manage the cloud provider: cloud --help') } : {}

@@ -1,6 +1,5 @@
 /**
- * Ports of the learner's own computer that lead into Pods, or to the API server, for as long as a `kubectl port-forward` or a `kubectl proxy` runs
- * at one of its terminals.
+ * The local ports that a running `kubectl port-forward` or `kubectl proxy` opens on the user's computer.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/proxy/proxy_server.go
  */
@@ -31,7 +30,7 @@ const openedBy = (frame: Frame): Opened =>
     (frame.state as { readonly running?: { readonly progress: Opened } })?.running?.progress) ||
   {}
 
-/** What the commands that run at all terminals have opened. */
+/** The ports opened by running commands in all terminals. */
 function openedIn(world: World): readonly Opened[] {
   const shells = sortedEntries(world.terminals).map(([, { shell }]) => shell)
   const running = shells.flatMap(({ tasks }) => Object.values(tasks)).filter(({ code }) => code === null)
@@ -49,7 +48,7 @@ function passes({ hosts, paths, notPaths, notMethods }: ApiPort, request: HttpRe
   return isWelcome && !matches(notPaths, path) && !matches(notMethods, method)
 }
 
-/** Asks the API server as whoever opened the port. */
+/** Forwards a request to the API server with the credentials of `kubectl proxy`. */
 function throughApiPort(world: World, port: ApiPort, request: HttpRequest): Answered {
   if (!passes(port, request)) return [world, { code: 403, body: 'Forbidden\n' }]
   if (!request.path.startsWith(port.prefix)) return [world, { code: 404, body: '404 page not found\n' }]
@@ -70,7 +69,7 @@ function throughForward(world: World, { namespace, pod: name, port }: Forward, r
   return askServer(world, { machine: pod.spec.nodeName, pod: pod.metadata.uid, port }, request)
 }
 
-/** The answer of whoever is behind a local port, and the world after it. */
+/** Sends a request to a local port. */
 export function throughLocalPort(world: World, port: number, request: HttpRequest): Answered {
   const opened = openedIn(world)
   const apiPort = opened.find((one) => one.apiPort?.local === port)?.apiPort

@@ -1,7 +1,8 @@
 /**
- * The learner's own computer: who sits there, what was typed, what there is to type, and what to do instead of programs that are not there.
+ * The user's workstation: its identity, local commands such as `history` and `help`, and hints for programs that are
+ * not installed.
  *
- * Left out: processes, disks and packages of this computer.
+ * Left out: the workstation's processes, disks and packages.
  */
 import { hostname, type Identity, id, type Tell, uname, whoami } from '../../images/identity.ts'
 import { atOnce, type Command, handingOver } from '../../shell/command.ts'
@@ -17,7 +18,7 @@ const CLEAR = '\u001b[2J\u001b[3J\u001b[H'
 
 const PROMPT = /^\S*[$#] /
 
-/** What was typed at the prompt, the oldest first. */
+/** The command history, oldest first. */
 const historyOf = ({ printed }: Terminal): string =>
   sortedEntries(printed)
     .filter(([, { stream, text }]) => stream === 'typed' && PROMPT.test(text) && !text.endsWith('^C\n'))
@@ -45,7 +46,7 @@ const IDENTITY: Identity = {
   read: (path) => ACCOUNTS[path],
 }
 
-/** `kubectl kustomize` by its own name. */
+/** `kustomize build` is an alias for `kubectl kustomize`. */
 const kustomize = handingOver(
   ({ argv }) =>
     argv[1] === 'build'
@@ -83,7 +84,7 @@ const NO_LANGUAGES = 'Programs run in containers: docker build, or kubectl run -
 const FILE_BY_FILE =
   'A file comes by its address: curl -LO https://raw.githubusercontent.com/OWNER/REPOSITORY/BRANCH/FILE; `kubectl apply -f ADDRESS` reads it from there'
 
-/** What to do about programs that are not here, and which they are. */
+/** Hints for missing programs. */
 const ADVICE: readonly (readonly [advice: string, programs: string])[] = [
   [NO_PACKAGES, 'apk apt apt-get brew choco dnf snap yum'],
   [NO_CLUSTERS, 'k3d k3s kind kubeadm minikube'],

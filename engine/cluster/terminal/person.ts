@@ -1,6 +1,6 @@
 /**
- * What a person does at a terminal: types a line, interrupts a program, saves a file. The shell goes on until everything in it
- * waits; what kubectl sends meanwhile reaches the API server at once, under the person's own identity.
+ * Handles user input at a terminal: entered lines, interrupts and saved files. The shell runs until all its tasks
+ * block. kubectl's requests reach the API server synchronously, with the user's credentials.
  */
 
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
@@ -46,7 +46,7 @@ import { borrowFiles, type PrintedText, promptOf, type Terminal, withPrinted } f
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
 
-/** A world that commands change while a shell runs; nobody else sees it meanwhile. */
+/** Holds the current world while the shell runs commands. */
 interface Desk extends LastStart {
   world: World
 }
@@ -66,12 +66,14 @@ function answered(desk: Desk, served: Served): HttpResponse {
   return { ...said, body: { events: newsOf(served.watch, desk.world.server.store, desk.world.now) } }
 }
 
-/** What comes of a request may go on. */
+/** Whether a streaming response has ended. */
 interface Stream {
   hasEnded: boolean
 }
 
-/** Questions that the API server passes on to a kubelet: the machine of that node answers, and may change by it. */
+/**
+ * Handles the API server's calls to a kubelet (logs, exec, attach, port-forward), which can change the machine's state.
+ */
 const kubeletCalls =
   (desk: Desk, { query = {}, body }: HttpRequest, stream: Stream) =>
   (service: string, asked: unknown): unknown => {
@@ -88,11 +90,11 @@ const kubeletCalls =
     return streamed
   }
 
-/** A client in this very process has no use for bytes. */
+/** Drops protobuf from the Accept header, because an in-process client needs no binary encoding. */
 const readable = (accept = JSON_FORM.mediaType): string =>
   accept.replaceAll(/application\/vnd\.kubernetes\.protobuf[^,]*,?/g, '') || JSON_FORM.mediaType
 
-/** A manifest has an address of its own; nobody else keeps an API server. */
+/** Sends a request that is not for this cluster's API server, such as a manifest download. */
 function askElsewhere(desk: Desk, { method, server, path }: HttpRequest): HttpResponse {
   const { host, port, isSecure } = urlOf(server)!
   const request = { method, path, headers: [], body: '', remote: '127.0.0.1:50000', local: `${host}:${port}`, isSecure }
@@ -104,7 +106,7 @@ function askElsewhere(desk: Desk, { method, server, path }: HttpRequest): HttpRe
   return { code: 0, body: reason, ...(answer.after && { after: answer.after }) }
 }
 
-/** Sends a request to the world's API server, and lets the world go on from what it changed. */
+/** Sends a request to the API server and keeps its changes in `ctx`. */
 function sendTo(desk: Desk, request: HttpRequest): HttpResponse {
   if (!request.server.startsWith(`https://${SERVER_HOST}:${SERVER_PORT}`)) return askElsewhere(desk, request)
   const { token, clientCertificate } = request.credentials
@@ -130,7 +132,7 @@ function sendTo(desk: Desk, request: HttpRequest): HttpResponse {
   return stream.hasEnded ? { ...answer, headers: { ...answer.headers, 'x-stream-ended': 'true' } } : answer
 }
 
-/** Of the files at home, with the group. */
+/** The owner and group of files in the home directory. */
 const OWNER = 'learner learner'
 
 function hostFor(desk: Desk, terminal: Terminal, tree: FileTree): ShellHost {
@@ -167,7 +169,7 @@ function hostFor(desk: Desk, terminal: Terminal, tree: FileTree): ShellHost {
   }
 }
 
-/** Lets the shell go on, prints what it says, and comes back when it wants to. */
+/** Resumes the shell, prints its output and schedules its next wake-up. */
 function goOn(world: World, name: string, terminal: Terminal, input: ShellInput): World {
   const desk: Desk = { world, lastStart: terminal.lastStart }
   const { tree, taken } = borrowFiles(terminal, () => desk.world.now)
@@ -177,7 +179,7 @@ function goOn(world: World, name: string, terminal: Terminal, input: ShellInput)
   return goOnWithTyped(wakeLater(desk.world, name, next, output), name)
 }
 
-/** A line that nobody read is the shell's own. */
+/** Type-ahead that no program has read becomes the next command line. */
 function goOnWithTyped(world: World, name: string): World {
   const terminal = terminalOf(world, name)
   const ahead = typedAhead(terminal.shell)

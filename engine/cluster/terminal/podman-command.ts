@@ -1,4 +1,4 @@
-/** `podman` and `docker` at the learner's own computer. What is pushed, every machine can fetch. */
+/** `podman` and `docker` on the user's workstation. Every node can pull the images that they push. */
 
 import type { Shelf } from '../../node/podman/podman.ts'
 import { podman } from '../../node/podman/podman.ts'

@@ -1,6 +1,6 @@
 /**
- * `kubectl exec` within the world: a request opens a process in a container, later ones type into it and bring back what it has printed
- * since. Which process, and how much of its output was told, is in the name of the stream.
+ * The server side of `kubectl exec` and `kubectl attach`. The first request opens a session; later ones send input and
+ * fetch new output. The stream token holds the session ID and the output offsets.
  */
 
 import { failure, type Status } from '../../api/status.ts'
@@ -26,7 +26,7 @@ import { onMachineFact } from '../components.ts'
 import { isOn, uidOf } from '../kubelet-answers.ts'
 import { atOf, machineOf, type World } from '../world.ts'
 
-/** What kubectl understands: what was printed, how it ended, and how to go on. */
+/** The response to kubectl: new output, and either the exit code or the next stream token. */
 export interface Streamed {
   readonly stdout?: string
   readonly stderr?: string
@@ -54,7 +54,7 @@ type Answered = readonly [World, Streamed | Status]
 
 type Happen = (world: World, fact: MachineFact) => World
 
-/** What is new in a state, and how to go on unless it ended. */
+/** Builds the response from the output since the stream's offsets. */
 function told(stream: Stream, { stdout, stderr, code }: SessionState): Streamed {
   const said = { stdout: restOf(stdout, stream.stdout), stderr: restOf(stderr, stream.stderr) }
   return code === undefined
@@ -62,7 +62,7 @@ function told(stream: Stream, { stdout, stderr, code }: SessionState): Streamed 
     : { ...said, code }
 }
 
-/** Joins the first process of a container: what it prints from now on, and what is typed at it. */
+/** Attaches to a container's main process. */
 export function attachIn(world: World, question: KubeletQuestion, asked: Asked): Answered {
   const { node, container, namespace } = question
   const pod = uidOf(world, question)
@@ -86,7 +86,7 @@ function openIn(world: World, question: KubeletQuestion, session: string, happen
   return isOn(parameters.stdin) ? opened : happen(opened, typeIntoSession(pod, session, END_OF_INPUT))
 }
 
-/** The runtime's refusal is not the command's own output. */
+/** Turns a runtime failure to start the command into an API error. */
 function startProblem(world: World, { stderr = '' }: Streamed): Status | undefined {
   if (!stderr.startsWith('OCI runtime exec failed')) return undefined
   const id = hexId(atOf(world).draw, 'exec', world.now)
@@ -95,7 +95,6 @@ function startProblem(world: World, { stderr = '' }: Streamed): Status | undefin
   return failure(500, 'InternalError', `${twice}: error executing command in container: ${why}`)
 }
 
-/** The world after the request, and the answer to it. */
 export function execIn(world: World, question: KubeletQuestion, asked: Asked): Answered {
   const { node, container } = question
   const pod = uidOf(world, question)

@@ -1,9 +1,8 @@
 /**
- * `ssh NODE`: a shell of root on a node, and `ssh NODE COMMAND`. What is typed goes there and what is printed comes back, until the
- * other side ends.
+ * `ssh NODE` and `ssh NODE COMMAND`: a root session on a node.
  *
  * Upstream: OpenSSH
- * Left out: other accounts than root's, tunnels, agents, configuration.
+ * Left out: accounts other than root, tunnels, agents and configuration.
  */
 
 import { sessionState, typeIntoSession } from '../../node/session.ts'
@@ -21,24 +20,24 @@ interface Desk {
 }
 
 interface Connected {
-  /** As it was typed. */
+  /** The host name as the user typed it. */
   readonly name: string
   readonly machine: string
   readonly bootId: string
   readonly session: string
   readonly told: { readonly stdout: number; readonly stderr: number }
   readonly terminal: boolean
-  /** Nothing more will be typed; asking again would be answered at once, for ever. */
+  /** Stdin has ended. Reading again would return immediately, in an endless loop. */
   readonly isOver?: true
 }
 
 type State = Connected | { readonly problem: string } | null
 type Turned = readonly [State, CommandOutput]
 
-/** Options that are followed by a value. */
+/** Options that take a value. */
 const VALUES = /^-[BbcDEeFIiJLlmOopQRSWw]$/
 
-/** Tunnels, and what is only there to keep one open. */
+/** Options for tunnels. */
 const TUNNELS = /^-[46AaCqTtXxY]*[DfJLNRWw]/
 
 interface Destination {
@@ -76,7 +75,7 @@ const USAGE = 'usage: ssh [-t] [-l login_name] destination [command [argument ..
 
 const REFUSED = 255
 
-/** How long nobody answers until the network says that nobody is there. */
+/** The delay before "No route to host". */
 const GIVES_UP: Millis = seconds(3)
 
 const machineNamed = ({ machines }: World, name: string): string | undefined =>
@@ -106,7 +105,7 @@ function connect(desk: Desk, host: CommandHost): Turned {
   return look(desk, { name, machine, bootId, session, told: { stdout: 0, stderr: 0 }, terminal }, host)
 }
 
-/** How often one looks for what comes back. */
+/** The polling interval for output. */
 const PERIOD: Millis = 100
 
 function look(desk: Desk, state: Connected, host: CommandHost): Turned {

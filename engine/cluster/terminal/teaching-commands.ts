@@ -1,7 +1,4 @@
-/**
- * Commands that a real terminal does not have, for learning: what would be done by hand at a machine's power switch, and answers to
- * questions of an exercise.
- */
+/** Commands that only kubefold's terminal has: power and network faults, diagnostics, and exercise answers. */
 import { atOnce, type Command, type Finished } from '../../shell/command.ts'
 import { part } from '../../std/part.ts'
 import { hasSorted, sortedKeys } from '../../std/sorted.ts'
@@ -30,7 +27,7 @@ function power(desk: Desk, name: string | undefined, on: boolean): Finished {
   return { out: `${name} has ${on ? 'power again' : 'lost its power'}\n` }
 }
 
-/** What one would do to a cable: the machines go on, and do not hear one another. */
+/** Cuts or restores the network links between machines. */
 function wire(desk: Desk, [command = '', one, ...others]: readonly string[], whole: boolean): Finished {
   const machines = sortedKeys(desk.world.machines)
   const ends = others.length > 0 ? others : machines.filter((name) => name !== one)
@@ -43,7 +40,7 @@ function wire(desk: Desk, [command = '', one, ...others]: readonly string[], who
 
 const ANSWERS = `${HOME}/.answers`
 
-/** Where the answer to a task is kept. */
+/** The file that stores the answer to a task. */
 export const answerPath = (task: string): string => `${ANSWERS}/${task}`
 
 const answer: Command = atOnce(({ argv, files }) => {
@@ -55,7 +52,7 @@ const answer: Command = atOnce(({ argv, files }) => {
   return failed ? { err: `answer: ${failed.failure}\n`, code: 1 } : { out: 'noted\n' }
 }, 'Answer a question of the exercise: answer TASK WORDS…')
 
-/** Whatever tries checks makes worlds of its own, so it stands above this one and only its shape is known here. */
+/** The check runner depends on this module, so only its type is known here. */
 const checks = part<{ readonly kubefold: Command }>('checks')
 
 const kubefold: Command = {

@@ -1,6 +1,6 @@
 /**
- * A terminal: a shell, its home directory, and what it has printed. The learner's own computer, from which kubectl reaches the
- * cluster. Plain data like everything else, so a command that runs on (`get -w`, `logs -f`, `sleep`) is part of the world.
+ * The state of a terminal on the user's workstation: a shell, its files and its output. It is plain data, so a running
+ * command (`get -w`, `logs -f`, `sleep`) is part of the world.
  */
 import { directory, type Files, type FileTree, fileTree, textFile, withText } from '../../images/file-tree.ts'
 import { directoryOf, isIdle, newShell, readsInput, type Shell } from '../../shell/state.ts'
@@ -16,15 +16,15 @@ export interface PrintedText {
 export interface Terminal {
   readonly shell: Shell
   readonly files: Files
-  /** Everything that was printed or typed, numbered. */
+  /** All output and echoed input, by sequence number. */
   readonly printed: Sorted<PrintedText, number>
-  /** Lines of a command that is not complete yet. */
+  /** The lines of an incomplete command. */
   readonly pending: string
-  /** When its programs want to go on; 0 when they do not. */
+  /** When its programs next wake up; 0 if none is sleeping. */
   readonly wakeAt: Millis
-  /** When kubectl or helm last began to speak to the cluster. */
+  /** When kubectl or helm last started to send requests. */
   readonly lastStart?: Millis | undefined
-  /** The last line was typed while time stood still. */
+  /** The last line was entered while the clock was paused. */
   readonly inPause?: true | undefined
   readonly columns: number
   readonly rows: number
@@ -60,7 +60,7 @@ function homeFiles(texts: Readonly<Record<string, string>>): Files {
   return Object.entries(texts).reduce((all, [path, text]) => withText(all, [`${HOME}/${path}`, text]), files)
 }
 
-/** `files` are paths below the home directory, with their texts. */
+/** `files` maps paths relative to the home directory to their contents. */
 export const newTerminal = (files: Readonly<Record<string, string>> = {}): Terminal => ({
   shell: newShell({
     name: 'bash',
@@ -75,7 +75,7 @@ export const newTerminal = (files: Readonly<Record<string, string>> = {}): Termi
   rows: 30,
 })
 
-/** As much as a terminal remembers. */
+/** The scrollback limit. */
 const MOST_PRINTED = 5000
 
 export function withPrinted(terminal: Terminal, printed: readonly PrintedText[]): Terminal {
@@ -93,7 +93,7 @@ function lastHalf(all: Sorted<PrintedText, number>): Sorted<PrintedText, number>
   )
 }
 
-/** The terminal's files as a tree that a command may change; `taken` gives them back. */
+/** Exposes the terminal's files as a mutable tree; `taken` returns the result. */
 export function borrowFiles(
   terminal: Terminal,
   now: () => Millis,
@@ -102,15 +102,18 @@ export function borrowFiles(
   return { tree: fileTree([mount], now), taken: () => mount.files }
 }
 
-/** Whether its prompt is back, and what runs on behind it has begun: nobody types faster than programs start. */
+/** Whether the prompt is back and background programs have started. */
 export const isAtPrompt = ({ shell, lastStart = 0 }: Terminal, now: Millis): boolean =>
   isIdle(shell) && lastStart <= now
 
-/** The prompts of programs in containers: `/ # `, `root@web:/# `, `127.0.0.1:6379> `, `mysql> `, `postgres=# `. A shell's may follow a line without an end. */
+/**
+ * Matches the prompts of programs in containers: `/ # `, `root@web:/# `, `127.0.0.1:6379> `, `mysql> `, `postgres=# `.
+ * A shell prompt may follow output without a final newline.
+ */
 const PROMPT =
   /((?<=^|\n)(?:(?:\/\S* |[\w-]+@[\w-]+:[~/]\S*)[#$] |(?:[\w.-]+:\d+|mysql| {4}-)?> |\w+[=-]# )|(?:\/[\w.-]* |root@[\w-]+:[~/]\S*)[#$] )$/
 
-/** What a program in front asks for a line with; undefined while it asks for none. */
+/** The prompt that the foreground program is showing, if any. */
 export function askedWith({ shell, printed }: Terminal): string | undefined {
   const last = printed.size === 0 || isIdle(shell) ? undefined : getSorted(printed, lastKey(printed)!)
   return last && last.stream !== 'typed' ? PROMPT.exec(last.text)?.[1] : undefined
@@ -118,17 +121,17 @@ export function askedWith({ shell, printed }: Terminal): string | undefined {
 
 const PATIENCE: Millis = 30_000
 
-/** Whether the next line may be typed though something still runs: a shell asks for it, or a program reads and has long said nothing. */
+/** Whether a running program waits for input: it shows a prompt, or it reads stdin and has been silent for a while. */
 export function waitsForLine(terminal: Terminal, now: Millis): boolean {
   if (askedWith(terminal) !== undefined) return true
   const last = terminal.printed.size === 0 ? undefined : getSorted(terminal.printed, lastKey(terminal.printed)!)
   return readsInput(terminal.shell) && now - (last?.at ?? 0) >= PATIENCE
 }
 
-/** A line of a transcript that was typed at such a shell. */
+/** Matches a transcript line that was typed at such a prompt. */
 export const TYPED_INSIDE = /^(?:(?:\/\S* |[\w-]+@[\w-]+:[~/]\S*)[#$]|(?:[\w.-]+:\d+|mysql| {4}-)>|\w+[=-]#) (.*)$/s
 
-/** `learner@kubefold:~$ ` */
+/** The shell prompt, such as `~$ `. */
 export function promptOf(terminal: Terminal): string {
   if (terminal.pending !== '') return '> '
   const directory = directoryOf(terminal.shell)

@@ -1,6 +1,6 @@
 /**
- * `trace POD HOST:PORT`: the way of a request through the cluster, one line for each place it passes and each rule that had a say.
- * No real tool shows all of it at once: on real machines it takes tcpdump, ip route and iptables, on each of them.
+ * `trace POD HOST:PORT` prints a connection's path through the cluster, one line per hop and matching rule. On a real
+ * cluster this takes tcpdump, ip route and iptables on each node.
  */
 import { collectionOf } from '../../etcd/store.ts'
 import type { Hop, Packet } from '../../node/network/packet.ts'

@@ -1,6 +1,6 @@
 /**
- * `weigh POD`: what each plugin of the scheduler thinks of each node for this Pod, as if it had to be placed now. On a real cluster
- * one finds it in the scheduler's log, if that was told to be very talkative.
+ * `weigh POD` prints the scheduler's filter results and plugin scores for each node, as if the Pod were scheduled now.
+ * A real scheduler logs these at high verbosity.
  */
 
 import { viewOf } from '../../client/view.ts'
@@ -18,14 +18,13 @@ import { getSorted } from '../../std/sorted.ts'
 import { alignRows } from '../../std/table.ts'
 import { atOf, storeOf, type World } from '../world.ts'
 
-/** The Pod as it was before it had a node. */
 function unplaced({ spec: { nodeName: _node, ...spec }, ...pod }: Pod): Pod {
   return { ...pod, spec }
 }
 
 const nameAt = ({ places }: Cluster, slot: number): string => places[slot]!.facts.name
 
-/** Plugins below one another, nodes beside one another. Who gives nobody a point is left out. */
+/** Formats one row per plugin and one column per node. Omits plugins that score every node 0. */
 function pointsText(names: readonly string[], said: readonly Contribution[]): string {
   const row = (title: string, points: ArrayLike<number>) => [title, ...names.map((_name, i) => String(points[i]))]
   const rows = said

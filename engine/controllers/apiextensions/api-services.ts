@@ -1,5 +1,5 @@
 /**
- * Every version of a group has an APIService that says who answers for it; for custom resources it is the API server itself.
+ * Registers a local APIService for every served version of a custom resource group.
  *
  * Upstream: pkg/controlplane/controller/crdregistration, kube-aggregator/pkg/controllers/autoregister
  */
@@ -19,7 +19,7 @@ const bodyOf = (name: string, group: string) => ({
   spec: { group, version: name.slice(0, name.indexOf('.')), groupPriorityMinimum: 1000, versionPriority: 100 },
 })
 
-/** Makes those that a group lacks, and removes those that nobody serves any longer. */
+/** Creates the group's missing APIServices and deletes those whose version is no longer served. */
 export function keepApiServices(
   view: View,
   group: string,

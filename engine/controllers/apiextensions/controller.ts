@@ -1,9 +1,9 @@
 /**
- * Makes a definition into an API: its names are accepted if nobody else of the group has them, then it is established and its objects can be
- * made. When it is deleted, they go first.
+ * The CustomResourceDefinition naming, establishing and finalizer controllers. A CRD is Established once its names are
+ * accepted. When it is deleted, its custom resources are deleted first.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/controller/{status,establish,finalizer}
- * Left out: groups of the Kubernetes project that nobody approved are not told so.
+ * Left out: the KubernetesAPIApprovalPolicyConformant condition.
  */
 import { hasCondition } from '../../api/custom/conditions.ts'
 import { equalJson } from '../../api/equal.ts'
@@ -35,8 +35,6 @@ function withCondition(definition: Definition, said: Said, now: Millis): Definit
 const write = (definition: Definition): Command =>
   updateStatus(RESOURCE, definition, { tolerate: ['NotFound', 'Conflict'] })
 
-// ---- names ----
-
 interface Taken {
   readonly resources: ReadonlySet<string | undefined>
   readonly kinds: ReadonlySet<string | undefined>
@@ -45,7 +43,7 @@ interface Taken {
 const inGroup = (view: View, group: string): readonly Definition[] =>
   view.list<Definition>(RESOURCE).filter(({ spec }) => spec.group === group)
 
-/** The names that the group has given away. */
+/** The names already accepted in the group. */
 function takenIn(view: View, { spec }: Definition): Taken {
   const accepted = inGroup(view, spec.group).flatMap(({ status }) => status?.acceptedNames ?? [])
   return {
@@ -56,7 +54,7 @@ function takenIn(view: View, { spec }: Definition): Taken {
 
 const inUse = (name: string): string => `${JSON.stringify(name)} is already in use`
 
-/** In the order in which they are looked at: of several conflicts the last is told. */
+/** Checked in this order. The last conflict is reported. */
 const SINGLE = [
   ['plural', 'PluralConflict', 'resources'],
   ['singular', 'SingularConflict', 'resources'],
@@ -87,7 +85,7 @@ function shortNamesOf({ shortNames = [] }: Names, had: Names, taken: Taken): rea
   return shortNames.filter((name) => !had.shortNames?.includes(name) && taken.resources.has(name))
 }
 
-/** Each name that is free or its own is accepted, whatever becomes of the others. */
+/** Each name that does not conflict is accepted, even if others do. */
 function naming(definition: Definition, taken: Taken): Naming {
   const { names: wanted } = definition.spec
   const had = definition.status?.acceptedNames ?? { plural: '', kind: '' }
@@ -129,7 +127,7 @@ const ESTABLISHED: Said = { ...INSTALLING, status: 'True', reason: 'InitialNames
 const conditionOf = ({ status }: Definition, type: string): Condition | undefined =>
   status?.conditions?.find((condition) => condition.type === type)
 
-/** The definition with the names that it may have; the very same when it has them. */
+/** Updates the accepted names and conditions. Returns the same object if nothing changes. */
 function named(view: View, definition: Definition): Definition {
   const { status } = definition
   if (equalJson(definition.spec.names, status?.acceptedNames)) return definition
@@ -141,8 +139,6 @@ function named(view: View, definition: Definition): Definition {
   const before = conditionOf(definition, 'Established')
   return withCondition(told, accepted === ACCEPTED ? INSTALLING : (before ?? NOT_ACCEPTED), view.now)
 }
-
-// ---- the end ----
 
 const FINALIZER = 'customresourcecleanup.apiextensions.k8s.io'
 
@@ -162,7 +158,7 @@ const ENDED: Said = {
 
 const LOOK_EVERY = seconds(5)
 
-/** How long it takes until an API server has heard that a definition is to go. */
+/** The simulated delay before the finalizer observes the deletion. */
 const HEARING: Millis = 100
 
 function released(definition: Definition, now: Millis): Command {
@@ -188,8 +184,6 @@ function emptied(view: View, definition: Definition, hasHeard: boolean): readonl
   return [...asked, { do: 'lookAgain', after: asked.length > 0 ? 0 : LOOK_EVERY }]
 }
 
-// ---- one look ----
-
 function reconcile(view: View, key: Key, hasHeard: unknown): readonly Command[] {
   const group = key.slice(key.indexOf('.') + 1)
   return [...settled(view, key, hasHeard), ...keepApiServices(view, group, inGroup(view, group))]
@@ -208,7 +202,7 @@ function settled(view: View, key: Key, hasHeard: unknown): readonly Command[] {
 
 const isRefused = (definition: Definition): boolean => conditionOf(definition, 'NamesAccepted')?.status === 'False'
 
-/** Names that become free are given to those who waited for them. */
+/** Also enqueues the group's CRDs with name conflicts, because a name may have been freed. */
 function keysOf({ key, before, after }: Change, view: View): readonly Key[] {
   const { spec } = (after ?? before) as Definition
   const waiting = inGroup(view, spec.group).filter((one) => one.metadata.name !== key && isRefused(one))

@@ -1,9 +1,9 @@
 /**
- * Says of each API that others serve whether somebody is there to answer for it. The API server does it itself: first it looks whether the Service
- * leads anywhere, then it asks.
+ * Sets the Available condition of aggregated APIServices. It runs in the API server, checks the Service and its
+ * endpoints, then sends a discovery request.
  *
  * Upstream: staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
- * Left out: that five are asked at once, and one answer is enough.
+ * Left out: sending five discovery requests in parallel, of which one must succeed.
  */
 import type { Key } from '../../api/object.ts'
 import type { APIService, EndpointSlice, Service } from '../../api/types.generated.ts'
@@ -27,7 +27,7 @@ const leadsSomewhere = ({ endpoints, ports }: EndpointSlice, portName: string): 
   (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) &&
   (ports ?? []).some(({ name, port }) => (name ?? '') === portName && port !== undefined)
 
-/** What stands in the way inside the cluster. Only addresses of the cluster can be followed. */
+/** Checks that the Service exists and, if it is of type ClusterIP, has the port and ready endpoints. */
 function missing(view: View, service: Service | undefined, api: APIService): Finding | undefined {
   const { namespace = '', name = '', port = HTTPS_PORT } = api.spec!.service!
   const what = `service/${name} in ${JSON.stringify(namespace)}`
@@ -43,7 +43,7 @@ function missing(view: View, service: Service | undefined, api: APIService): Fin
   return { reason: 'MissingEndpoints', message }
 }
 
-/** Whoever serves an API can say what is in it. */
+/** Checks that the discovery endpoint responds. */
 function silence(view: View, service: Service, { spec }: APIService): Finding | undefined {
   const path = `/apis/${spec!.group}/${spec!.version}`
   const { code = 0 } = view.answerTo?.(path) ?? {}

@@ -1,6 +1,6 @@
 /**
- * Bootstrap tokens, by which a machine joins a cluster that it does not know yet. It reads how to reach it in a ConfigMap that everybody may
- * read, and believes that because it is signed with the token. Tokens whose time is over are removed.
+ * The bootstrap signer and token cleaner. The signer signs the public cluster-info ConfigMap with each bootstrap token,
+ * so that a joining node can verify it. The cleaner deletes expired tokens.
  *
  * Upstream: pkg/controller/bootstrap/{bootstrapsigner,tokencleaner}.go
  */
@@ -11,8 +11,6 @@ import { isToken, SIGNED, signed, timeLeft, usableToken } from '../../kinds/core
 import { remove, update } from '../ask.ts'
 
 const INFO = 'kube-public/cluster-info'
-
-// ---- signing ----
 
 function sign(view: View): readonly Command[] {
   const info = view.get<ConfigMap>('configmaps', INFO)
@@ -38,8 +36,6 @@ export const bootstrapSigner: Controller = {
   },
   reconcile: sign,
 }
-
-// ---- cleaning ----
 
 function clean(view: View, key: Key): readonly Command[] {
   const secret = view.get<Secret>('secrets', key)

@@ -1,9 +1,9 @@
 /**
- * Kubelets ask for certificates, and nobody is there to approve: for their first, with a bootstrap token, and for each later one as
- * themselves. Who may have one without being asked about is said by roles.
+ * Automatically approves kubelet client CertificateSigningRequests: the first one, made with a bootstrap token, and
+ * renewals made by the node itself. RBAC decides who is eligible.
  *
  * Upstream: pkg/controller/certificates/approver/sarapprove.go
- * Left out: what is granted is looked for in ClusterRoleBindings, and only by these roles' own names.
+ * Left out: a real SubjectAccessReview. Only ClusterRoleBindings to the default roles are checked, by role name.
  */
 import type { CertificateSigningRequest, ClusterRoleBinding } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
@@ -21,7 +21,7 @@ function isGranted(view: View, { spec }: CertificateSigningRequest, role: string
   return bindings.some(({ subjects = [] }) => subjects.some(({ name }) => who.includes(name)))
 }
 
-/** The request as approved; undefined when it takes a person. `commonName`: for whom the certificate is to be. */
+/** Returns the approved request, or undefined if it needs manual approval. `commonName` is the requested subject. */
 export function approved(
   view: View,
   request: CertificateSigningRequest,

@@ -1,9 +1,8 @@
 /**
- * Signs requests for certificates that were approved, if the signer of that name would: each vouches for one kind of user. What kubelets ask for
- * by themselves is approved here, too.
+ * Signs approved CertificateSigningRequests that are valid for their signer, and auto-approves kubelet client requests.
  *
  * Upstream: pkg/controller/certificates/{signer,approver}, pkg/apis/certificates/helpers.go
- * Left out: nothing is encrypted here; forgetting old requests.
+ * Left out: real cryptography, and the cleaner for old requests.
  */
 import type { Key } from '../../api/object.ts'
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
@@ -18,7 +17,7 @@ import { approved } from './approval.ts'
 
 const REQUESTS = 'certificatesigningrequests.certificates.k8s.io'
 
-/** Why a request is not one for this signer; undefined if it is. */
+/** Returns an error message if the request is not valid for the signer. */
 type Refuse = (requested: RequestedCertificate, usages: readonly string[]) => string | undefined
 
 const ALWAYS_ALLOWED = ['digital signature', 'key encipherment']
@@ -78,7 +77,7 @@ function isWaiting({ status }: CertificateSigningRequest): boolean {
 const YEAR = 365
 const SECONDS_A_DAY = 86_400
 
-/** Who asks for nobody in particular gets what stands for any. */
+/** A request without a common name gets a placeholder certificate. */
 function certificateFor({ subject, dnsNames }: RequestedCertificate, days: number, now: Millis): string {
   const [commonName, organization] = [subject.commonName?.[0], subject.organization?.[0]]
   if (commonName === undefined) return CERTIFICATE
@@ -87,7 +86,7 @@ function certificateFor({ subject, dnsNames }: RequestedCertificate, days: numbe
   return certificateText(organization === undefined ? wish : { ...wish, organization })
 }
 
-/** The request after it was signed, or refused. */
+/** Returns the request with its certificate, or with a Failed condition. */
 function signed(request: CertificateSigningRequest, refuses: Refuse, now: Millis): CertificateSigningRequest {
   const requested = readRequest(request.spec.request)
   const { usages = [], expirationSeconds = YEAR * SECONDS_A_DAY } = request.spec
@@ -100,7 +99,7 @@ function signed(request: CertificateSigningRequest, refuses: Refuse, now: Millis
   return { ...request, status: { ...request.status, ...change } } as CertificateSigningRequest
 }
 
-/** A kubelet asks for what it needs to speak to the API server, and nobody has said anything yet. */
+/** Whether this is a pending, valid request for a kubelet client certificate. */
 function asksAsKubelet({ spec, status }: CertificateSigningRequest, requested: RequestedCertificate): boolean {
   const isNew = !status?.certificate && !status?.conditions?.length
   return isNew && spec.signerName === KUBELET_CLIENT && !forNodeAsClient(requested, spec.usages ?? [])

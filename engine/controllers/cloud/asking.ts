@@ -1,6 +1,6 @@
 /**
- * How the cloud-controller-manager speaks with the provider, and when it does: it is a program in a Pod, and while that does not run, nobody
- * tells the cluster anything about its machines.
+ * The cloud-controller-manager's client for the cloud provider API. Its controllers act only while the
+ * cloud-controller-manager Pod is running.
  */
 import type { Draft } from '../../api/object.ts'
 import type { Command, View } from '../../client/controller.ts'
@@ -8,19 +8,21 @@ import { seconds } from '../../std/time.ts'
 import { isRunning } from '../csi/provisioning.ts'
 import type { CloudAnswer } from './cloud.ts'
 
-/** Where the provider's API is. */
 export const CLOUD_API = 'https://api.cloud.example/'
 
-/** As the manifest in engine/cluster/presets/add-ons.ts calls it. */
+/** Must match the manifest of the cloud-controller-manager add-on. */
 const PODS = 'kube-system/app=cloud-controller-manager'
 
-/** What the provider answers; `code` is 0 where a cluster has none. */
+/** `code` is 0 if the cluster has no cloud provider. */
 export const askCloud = (view: View, path: string): CloudAnswer =>
   view.answerTo?.(CLOUD_API + path) ?? { code: 0, body: '' }
 
 const LOOK_LATER: Command = { do: 'lookAgain', after: seconds(5) }
 
-/** What is planned when somebody is there to do it; in a cluster without a cloud nobody will ever be. */
+/**
+ * Runs `plan` if the cloud-controller-manager is running, and otherwise retries later. Does nothing without a cloud
+ * provider.
+ */
 export function whileAtWork(view: View, plan: () => readonly Command[]): readonly Command[] {
   if (askCloud(view, '').code === 0) return []
   return isRunning(view, PODS) ? plan() : [LOOK_LATER]

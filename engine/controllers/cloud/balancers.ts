@@ -1,9 +1,9 @@
 /**
- * Gives every Service of type LoadBalancer what its name promises: an address outside of the cluster, behind which all nodes are. Before it asks
- * for one it puts a finalizer on the Service, so that nobody forgets to give the balancer back.
+ * The service controller provisions a cloud load balancer for each Service of type LoadBalancer, with the nodes as
+ * backends. It adds a finalizer first, so that the load balancer is always cleaned up.
  *
  * Upstream: staging/src/k8s.io/cloud-provider/controllers/service
- * Left out: that one Service waits while the balancer of another is set up.
+ * Left out: serial processing. A Service does not wait for another Service's load balancer.
  */
 import { isDeleting, type Key, keyOf } from '../../api/object.ts'
 import type { Node, Service } from '../../api/types.generated.ts'
@@ -18,7 +18,7 @@ import type { Job } from './job.ts'
 const BALANCERS = 'balancers'
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup'
 
-/** Somebody else looks after Services of a class. */
+/** Services with a `loadBalancerClass` belong to another controller. */
 const wantsBalancer = ({ spec }: Service): boolean =>
   spec?.type === 'LoadBalancer' && spec.loadBalancerClass === undefined
 
@@ -27,10 +27,8 @@ const isHeld = ({ metadata }: Service): boolean => metadata.finalizers?.includes
 const needsCleanup = (service: Service): boolean =>
   isHeld(service) && (isDeleting(service) || service.spec?.type !== 'LoadBalancer')
 
-/** `a` and the Service's uid, as far as it fits into 32 letters. */
+/** The default load balancer name: `a` and the Service's uid, truncated to 32 characters. */
 const balancerFor = ({ metadata }: Service): string => `a${metadata.uid.replaceAll('-', '')}`.slice(0, 32)
-
-// ---- which nodes ----
 
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers'
 const LEAVING = 'ToBeDeletedByClusterAutoscaler'
@@ -38,23 +36,21 @@ const LEAVING = 'ToBeDeletedByClusterAutoscaler'
 const isIncluded = ({ metadata: { labels } }: Node): boolean =>
   labels?.[EXCLUDED] === undefined || /^(0|f|false)$/i.test(labels[EXCLUDED])
 
-/** Also those that are not ready: whether anybody answers there is for the balancer to find out. */
+/** Includes nodes that are not ready, because the load balancer runs its own health checks. */
 const hostsIn = (view: View): readonly Node[] =>
   view
     .list<Node>('nodes')
     .filter((node) => isIncluded(node) && !isDeleting(node) && !node.spec?.taints?.some(({ key }) => key === LEAVING))
 
-// ---- what is remembered of a Service ----
-
 interface Memory {
-  /** What the balancer was last asked to be, and the hosts behind it. */
+  /** The last requested configuration and backend hosts. */
   readonly wish: string
   readonly hosts: string
   readonly state: 'being set up' | 'being updated' | 'settled'
   readonly failures: number
 }
 
-/** Everything by which a balancer goes; another text means another balancer. */
+/** Serializes the fields whose change requires updating the load balancer. */
 function wishOf({ metadata, spec = {} }: Service): string {
   const { ports, sessionAffinity, sessionAffinityConfig, loadBalancerIP, loadBalancerSourceRanges, externalIPs } = spec
   const { externalTrafficPolicy, healthCheckNodePort, ipFamilies } = spec
@@ -69,14 +65,12 @@ const remember = (value: Memory | undefined): Command => ({ do: 'remember', valu
 
 const LONGEST_PAUSE = minutes(5)
 
-/** Says what went wrong, and tries again after a while. */
+/** Request options that record an Event on failure and retry with exponential backoff. */
 function troubled(service: Service, failures: number, what: string) {
   const onRefusal = note(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${what}: %s`)
   const after = Math.min(LONGEST_PAUSE, seconds(5) * 2 ** failures)
   return { onRefusal, otherwise: [{ do: 'lookAgain', after } as const] }
 }
-
-// ---- setting up ----
 
 const LOOK_AT_ONCE: Command = { do: 'lookAgain', after: 0 }
 
@@ -90,7 +84,6 @@ const bodyOf = (service: Service, hosts: readonly Node[]) => ({
 const nobody = (service: Service): Command =>
   record(service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer')
 
-/** The finalizer comes first. */
 function hold(service: Service, failures: number): readonly Command[] {
   if (isHeld(service)) return []
   const finalizers = [...(service.metadata.finalizers ?? []), FINALIZER]
@@ -110,7 +103,7 @@ function ensure(service: Service, hosts: readonly Node[], failures: number): rea
   ]
 }
 
-/** The balancer is there: the Service says where. */
+/** Writes the load balancer's address to the Service status. */
 function announce(service: Service, address: string, memory: Memory): readonly Command[] {
   const isKnown = service.status?.loadBalancer?.ingress?.some(({ ip }) => ip === address)
   const told = patchStatus('services', service, 'strategic', {
@@ -123,7 +116,6 @@ function announce(service: Service, address: string, memory: Memory): readonly C
   ]
 }
 
-/** Nodes came or went. */
 function updateHosts(service: Service, hosts: readonly Node[], memory: Memory): readonly Command[] {
   const names = namesOf(hosts)
   const why = `[${names}] [node names limited, total number of nodes: ${hosts.length}], error: %s`
@@ -138,7 +130,7 @@ function updateHosts(service: Service, hosts: readonly Node[], memory: Memory): 
   ]
 }
 
-/** Goes on with what was begun; begins anew where the provider knows nothing of it. */
+/** Polls a pending operation, and starts over if the provider has no such load balancer. */
 function goOn(view: View, service: Service, hosts: readonly Node[], memory: Memory): readonly Command[] {
   const { code, body } = askCloud(view, `${BALANCERS}/${balancerFor(service)}`)
   if (code !== 200) return ensure(service, hosts, memory.failures)
@@ -150,8 +142,6 @@ function goOn(view: View, service: Service, hosts: readonly Node[], memory: Memo
   const after = balancer.readyAt - view.now
   return after > 0 ? [{ do: 'lookAgain', after }] : announce(service, balancer.address, memory)
 }
-
-// ---- giving back ----
 
 function cleanUp(view: View, service: Service, failures: number): readonly Command[] {
   const name = balancerFor(service)
@@ -170,8 +160,6 @@ function cleanUp(view: View, service: Service, failures: number): readonly Comma
   ]
 }
 
-// ---- all of it ----
-
 function settle(view: View, service: Service, memory: Memory | undefined): readonly Command[] {
   if (!wantsBalancer(service) || needsCleanup(service)) return cleanUp(view, service, memory?.failures ?? 0)
   const hosts = hostsIn(view)
@@ -186,9 +174,7 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   return whileAtWork(view, () => settle(view, service, memory as Memory | undefined))
 }
 
-// ---- what leads to which Service ----
-
-/** A change that makes another balancer, or none. Deleting begins with an update. */
+/** Whether the change affects the load balancer. Deletion starts as an update. */
 function isConcerned(before: Service | undefined, after: Service | undefined): boolean {
   if (!before) return wantsBalancer(after!) || needsCleanup(after!)
   if (!after) return wantsBalancer(before)

@@ -1,4 +1,7 @@
-/** What a cloud-controller-manager says while its provider fails, as one with a real API server said it (v1.36.3, the same deeds at the same times). */
+/**
+ * The Events of the cloud-controller-manager while its provider fails. They match a recording against a real v1.36.3
+ * API server.
+ */
 import { beforeEach, expect, test } from 'vitest'
 import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
 import { type Cluster, cluster, seconds } from '../../index.ts'

@@ -1,10 +1,10 @@
 /**
- * Whoever rents out the machines of a cluster, as plain data: machines, load balancers, routes, and an API through which the cluster's
- * cloud-controller-manager asks about them. The provider knows nothing of Kubernetes. It is made up; what is asked of it is what every
- * provider is asked.
+ * A fictional cloud provider, as plain data: instances, load balancers and routes, with the API that the
+ * cloud-controller-manager calls.
  *
  * Upstream: staging/src/k8s.io/cloud-provider/cloud.go
- * Left out: prices, quotas, credentials, regions beyond one; that a balancer takes a while until it notices a silent machine.
+ * Left out: prices, quotas, credentials, multiple regions, and the delay before a load balancer detects an unresponsive
+ * instance.
  */
 import type { Ask } from '../../client/controller.ts'
 import type { Draw } from '../../std/draw.ts'
@@ -33,29 +33,29 @@ export interface BalancedPort {
   readonly port: number
 }
 
-/** What is asked for: who it is for, which ports it opens, and the machines behind it. */
+/** The desired load balancer: its Service, ports and backend hosts. */
 export interface BalancerWish {
   readonly service: string
   readonly ports: readonly BalancedPort[]
   readonly hosts: readonly string[]
-  /** An address that somebody would like to have. */
+  /** The requested IP address. */
   readonly address?: string
 }
 
 export interface Balancer extends BalancerWish {
   readonly address: string
-  /** When it has done what it was last asked for. */
+  /** When provisioning completes. */
   readonly readyAt: Millis
 }
 
 export interface Cloud {
   readonly machines: Sorted<RentedMachine>
   readonly balancers: Sorted<Balancer>
-  /** To which machine packets for a range of addresses go. */
+  /** The target instance of each Pod CIDR. */
   readonly routes: Sorted<string>
-  /** What its API says to everybody, while it is out of order. */
+  /** During an outage, the error that every API call returns. */
   readonly failure: string | undefined
-  /** How long it takes to set up a balancer. */
+  /** The time it takes to provision a load balancer. */
   readonly slowness: Millis
 }
 
@@ -68,7 +68,7 @@ const ZONES = ['a', 'b', 'c']
 const hex = (draw: Draw, name: string): string =>
   Array.from({ length: 8 }, (_, digit) => Math.floor(draw('cloud machine', name, digit) * 16).toString(16)).join('')
 
-/** Each machine is in the next zone. */
+/** Instances are assigned to zones round-robin. */
 export const rented = (name: string, address: string, number: number, draw: Draw): RentedMachine => ({
   id: `i-${hex(draw, name)}`,
   type: 'medium',
@@ -90,20 +90,18 @@ export const newCloud = (
   slowness: USUAL_SLOWNESS,
 })
 
-/** Everything works again; what was rented stays as it is. */
+/** Clears injected API faults. Instances are unchanged. */
 export const mended = (cloud: Cloud): Cloud => ({ ...cloud, failure: undefined, slowness: USUAL_SLOWNESS })
 
-/** The same with all machines switched on. */
+/** Clears injected API faults and powers on all instances. */
 export function calmed(cloud: Cloud): Cloud {
   const machines = sortedEntries(cloud.machines).map(([name, machine]) => [name, { ...machine, isOff: false }] as const)
   return { ...mended(cloud), machines: sortedFrom(machines) }
 }
 
-// ---- its API ----
-
 export interface CloudAnswer {
   readonly code: number
-  /** What was asked for, or a sentence. */
+  /** The resource, or an error message. */
   readonly body: unknown
 }
 
@@ -111,7 +109,7 @@ const NOT_FOUND: CloudAnswer = { code: 404, body: 'not found' }
 
 const COLLECTIONS = ['machines', 'balancers', 'routes'] as const
 
-/** `machines/node-1`, `balancers/a1b2…`, `routes`. */
+/** Handles a GET of a path such as `machines/node-1`, `balancers/a1b2…` or `routes`. */
 export function readCloud(cloud: Cloud, path: string): CloudAnswer {
   if (cloud.failure !== undefined) return { code: 503, body: cloud.failure }
   const [collection, name] = path.split('/')
@@ -124,14 +122,14 @@ export function readCloud(cloud: Cloud, path: string): CloudAnswer {
 const ADDRESSES = '203.0.113.'
 const FIRST_ADDRESS = 10
 
-/** The one that is wished for, or the first that nobody has. */
+/** The requested address if it is free, otherwise the first free one. */
 function addressFor({ balancers }: Cloud, wished: string | undefined): string {
   const taken = new Set(sortedValues(balancers).map(({ address }) => address))
   if (wished !== undefined && !taken.has(wished)) return wished
   for (let last = FIRST_ADDRESS; ; last++) if (!taken.has(ADDRESSES + last)) return ADDRESSES + last
 }
 
-/** Other machines behind the same balancer are a matter of a moment. */
+/** Changing only the backend hosts takes effect immediately. */
 function setUp(cloud: Cloud, name: string, wish: BalancerWish, now: Millis): Cloud {
   const before = getSorted(cloud.balancers, name)
   const isNew = JSON.stringify(before?.ports) !== JSON.stringify(wish.ports)
@@ -140,7 +138,7 @@ function setUp(cloud: Cloud, name: string, wish: BalancerWish, now: Millis): Clo
   return { ...cloud, balancers: setSorted(cloud.balancers, name, { ...wish, address, readyAt }) }
 }
 
-/** What the cluster writes: a balancer or a route is as it is wished for, or is no more. */
+/** Creates, updates or deletes a load balancer or a route. */
 export function writeCloud(cloud: Cloud, { verb, resource, name = '', body }: Ask, now: Millis): Cloud {
   if (resource === 'balancers')
     return verb === 'delete'

@@ -1,5 +1,5 @@
 /**
- * The cloud-controller-manager: the one program that speaks with the cluster and with the provider of its machines.
+ * The cloud-controller-manager, which runs the cloud node, node lifecycle, route and service controllers.
  *
  * Upstream: staging/src/k8s.io/cloud-provider/app
  */
@@ -12,14 +12,14 @@ import { missing } from './lost-nodes.ts'
 import { greeting } from './new-nodes.ts'
 import { routing } from './routes.ts'
 
-/** What the cloud-controller-manager is. */
+/** The flags of the cloud-controller-manager. */
 export const IN_CLOUD = { inCloud: true, asksBeyond: true } as const
 
 const NAME = 'cloud-controller-manager'
 
 const JOBS: readonly Job[] = [greeting, missing, routing, balancing]
 
-/** Who says it: each job has a name of its own. */
+/** Each controller has its own Event source. */
 const SOURCES: ReadonlyMap<string, EventSource> = new Map(
   JOBS.map(({ name }) => [name, { component: name, program: NAME }]),
 )
@@ -35,7 +35,7 @@ function signed(command: Command, source: EventSource): Command {
   }
 }
 
-/** `service-controller default/web` */
+/** Keys are prefixed with the controller name: `service-controller default/web`. */
 const keysFor = (resource: ResourceName) => (change: Change, view: View) =>
   JOBS.flatMap(({ name, watches }) => (watches[resource]?.(change, view) ?? []).map((key) => `${name} ${key}`))
 

@@ -1,4 +1,4 @@
-/** What the cloud-controller-manager does beside other things: each of its jobs has its own keys, and its own name in Events. */
+/** One controller in the cloud-controller-manager, with its own queue keys and Event source. */
 import type { Controller } from '../../client/controller.ts'
 
 export type Job = Pick<Controller, 'name' | 'watches' | 'reconcile'>

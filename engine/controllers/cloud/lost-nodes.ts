@@ -1,6 +1,6 @@
 /**
- * A silent node may be broken, or its machine may be no more. The provider knows: a Node whose machine was given back is deleted, so that its
- * Pods are free for another; one whose machine was switched off gets a taint.
+ * The cloud node lifecycle controller checks NotReady nodes with the provider. It deletes a Node whose instance no
+ * longer exists, and taints one whose instance is shut down.
  *
  * Upstream: staging/src/k8s.io/cloud-provider/controllers/nodelifecycle
  */
@@ -26,7 +26,7 @@ function deleted(node: Node): readonly Command[] {
   return [record(node, 'Normal', 'DeletingNode', says), remove('nodes', node)]
 }
 
-/** All nodes are looked at together, every five seconds. */
+/** All nodes are checked together, every five seconds. */
 const PERIOD: Millis = seconds(5)
 
 function ask(view: View, node: Node): readonly Command[] {

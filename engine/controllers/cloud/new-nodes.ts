@@ -1,9 +1,9 @@
 /**
- * A node in a cloud begins with a taint, because its kubelet does not know what the machine is: nothing is placed there until somebody has asked
- * the provider. This is who asks, writes down what was said, and takes the taint away.
+ * The cloud node controller initializes new Nodes: it sets their provider ID, topology labels and addresses from the
+ * provider, and removes the `uninitialized` taint.
  *
  * Upstream: staging/src/k8s.io/cloud-provider/controllers/node
- * Left out: addresses that change while a machine runs, addresses that a kubelet was given.
+ * Left out: address changes on running instances, and node IPs configured on the kubelet.
  */
 import type { Key } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
@@ -14,7 +14,7 @@ import { askCloud, whileAtWork } from './asking.ts'
 import { REGION, type RentedMachine } from './cloud.ts'
 import type { Job } from './job.ts'
 
-/** Each with the name that it had before. */
+/** Pairs of the deprecated beta label and its replacement. */
 const LABELS = {
   type: ['beta.kubernetes.io/instance-type', 'node.kubernetes.io/instance-type'],
   zone: ['failure-domain.beta.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
@@ -31,7 +31,6 @@ function labelsFor({ type, zone }: RentedMachine): Readonly<Record<string, strin
 
 export const providerIdOf = ({ zone, id }: RentedMachine): string => `example:///${zone}/${id}`
 
-/** The node as it is known from now on, without the taint. */
 function known(node: Node, machine: RentedMachine): Node {
   const { taints = [], providerID = providerIdOf(machine), ...spec } = node.spec ?? {}
   const left = taints.filter(({ key }) => key !== UNINITIALIZED)
@@ -56,7 +55,7 @@ function initialize(view: View, node: Node): readonly Command[] {
   ]
 }
 
-/** Somebody may have changed a label under its old name: the new one follows. */
+/** Copies a changed beta label to its replacement. */
 function renamed(node: Node): readonly Command[] {
   const { labels = {} } = node.metadata
   const wrong = Object.values(LABELS).filter(

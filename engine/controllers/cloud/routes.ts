@@ -1,8 +1,9 @@
 /**
- * Tells the provider which machine has which range of Pod addresses, so that its network knows the way, and tells each node when that is done.
+ * The route controller creates a cloud route for each node's Pod CIDR and updates the node's NetworkUnavailable
+ * condition.
  *
  * Upstream: staging/src/k8s.io/cloud-provider/controllers/route
- * Left out: packets do not need these routes, because Flannel carries them; nodes with ranges of two families.
+ * Left out: dual-stack nodes. The routes do not affect traffic, which Flannel carries.
  */
 import type { Node } from '../../api/types.generated.ts'
 import type { Change, Command, View } from '../../client/controller.ts'
@@ -14,14 +15,14 @@ import type { Job } from './job.ts'
 
 const ROUTES = 'routes'
 
-/** All routes are looked at together, every ten seconds. */
+/** All routes are reconciled together, every ten seconds. */
 const PERIOD: Millis = seconds(10)
 
 const LOOK_LATER: Command = { do: 'lookAgain', after: PERIOD }
 
 const rangeOf = ({ spec }: Node): string => spec?.podCIDR ?? ''
 
-/** In a path a range would look like two names. */
+/** The slash in a CIDR would split the request path. */
 const nameOf = (range: string): string => range.replace('/', '_')
 
 const TOLD = {

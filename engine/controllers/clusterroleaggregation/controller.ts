@@ -1,5 +1,5 @@
 /**
- * Keeps ClusterRoles that are the sum of others up to date. It looks at all sums when any role changes, for any may be a part of them.
+ * Keeps the rules of aggregated ClusterRoles up to date. Any ClusterRole change enqueues all of them.
  *
  * Upstream: pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go
  */

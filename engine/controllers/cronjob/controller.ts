@@ -1,6 +1,6 @@
 /**
- * Makes a Job whenever its time has come. It is woken at that time and finds out itself which one it is, so that a controller that was away makes up
- * for the last time that it missed, and for no others.
+ * The CronJob controller creates Jobs on a schedule. Each sync computes the most recent schedule time, so after
+ * downtime only the last missed run is started.
  *
  * Upstream: pkg/controller/cronjob/{cronjob_controllerv2,utils}.go
  */
@@ -15,19 +15,19 @@ import { nextTime } from './next-time.ts'
 
 const CRON_JOBS = 'cronjobs.batch'
 
-/** It looks a little after the time, so as not to be too early. */
+/** Requeue slightly after the schedule time, to avoid waking early. */
 const AFTERWARDS: Millis = 100
 
 const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
 
-/** One look: the status as it will be, and what is done on the way. */
+/** The state of one sync: the new status and the commands so far. */
 interface Look {
   readonly view: View
   readonly cronJob: CronJob
   readonly jobs: readonly Job[]
   readonly status: CronJobStatus
   readonly commands: readonly Command[]
-  /** A Job is being made: the status waits until that can be written down, too. */
+  /** A Job is being created. The status update waits until its uid is known. */
   readonly starts?: true
 }
 
@@ -57,8 +57,6 @@ const referenceTo = ({ metadata }: Job): ObjectReference => ({
   resourceVersion: metadata.resourceVersion,
 })
 
-// ---- what became of the Jobs ----
-
 function withEnd(look: Look, job: Job): Look {
   const { cronJob, status } = look
   const isActive = activeOf(status).some(({ uid }) => uid === job.metadata.uid)
@@ -84,8 +82,6 @@ function withMissing(look: Look, { name, uid }: ObjectReference): Look {
   const told = doing(look, record(look.cronJob, 'Normal', 'MissingJob', `Active job went missing: ${name}`))
   return { ...told, status: withoutActive(look.status, uid!) }
 }
-
-// ---- history ----
 
 const startOf = ({ status }: Job): string => status?.startTime ?? '~'
 
@@ -113,32 +109,30 @@ function forgetOldest(look: Look, how: 'Complete' | 'Failed', limit: number | un
   return { ...doing(look, ...old.map((job) => deletion(look, job))), status }
 }
 
-/** Of a Job that goes as soon as it has ended nobody says that it has. */
+/** Applies the history limits. A Job deleted here gets no SawCompletedJob Event. */
 function withHistory(look: Look): Look {
   const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = look.cronJob.spec
   return forgetOldest(forgetOldest(look, 'Complete', successfulJobsHistoryLimit), 'Failed', failedJobsHistoryLimit)
 }
 
-// ---- the next Job ----
-
-/** More than this many missed times are worth a warning. */
+/** More missed start times than this trigger a warning. */
 const MANY = 100
 
 interface Due {
-  /** The last time that has come and was not used. */
+  /** The most recent schedule time that has not run. */
   readonly last: Millis | undefined
   readonly next: Millis | undefined
   readonly missed: number
 }
 
-/** From when times count: those before were used, or are too long ago. */
+/** The later of the last schedule time and the start of the starting deadline window. */
 function sinceWhen({ metadata, spec }: CronJob, status: CronJobStatus, now: Millis): Millis {
   const since = instantOf(status.lastScheduleTime ?? metadata.creationTimestamp)!
   const { startingDeadlineSeconds: deadline } = spec
   return deadline === undefined ? since : Math.max(since, now - seconds(deadline))
 }
 
-/** Goes through the times one by one; a long absence is jumped over by its regular step. */
+/** Iterates over the schedule times, skipping a long gap by the schedule's interval. */
 function dueOf(cronJob: CronJob, status: CronJobStatus, now: Millis): Due {
   const { schedule, timeZone } = cronJob.spec
   const after = (time: Millis) => nextTime(schedule, timeZone, time)
@@ -179,7 +173,7 @@ function jobOf(cronJob: CronJob, time: Millis): Record<string, unknown> {
 
 const TOO_MANY = 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
 
-/** Why no Job is made for this time, with what is said about it; undefined when one is. */
+/** Returns the Events to record if the run is skipped, or undefined if a Job should be created. */
 function hindrance({ cronJob, status, view }: Look, time: Millis): readonly Command[] | undefined {
   const { startingDeadlineSeconds: deadline, concurrencyPolicy } = cronJob.spec
   if (deadline !== undefined && time + seconds(deadline) < view.now) {
@@ -193,16 +187,16 @@ function hindrance({ cronJob, status, view }: Look, time: Millis): readonly Comm
   return [record(cronJob, 'Normal', 'JobAlreadyActive', running)]
 }
 
-/** What is kept until the Job that was just made can be written down. */
+/** Carried to the next sync, which records the new Job in the status. */
 interface Started {
   readonly time: Millis
-  /** The uids of those that had to go for it. */
+  /** The uids of the Jobs that it replaced. */
   readonly replaced: readonly string[]
-  /** What else there is to write. */
+  /** The pending status. */
   readonly status: CronJobStatus
 }
 
-/** Under `Replace` those that still run have to go first. */
+/** With `concurrencyPolicy: Replace`, active Jobs are deleted first. */
 function start(look: Look, time: Millis): Look {
   const { cronJob, jobs, status } = look
   const isActive = ({ metadata }: Job) => activeOf(status).some(({ uid }) => uid === metadata.uid)
@@ -222,7 +216,7 @@ function start(look: Look, time: Millis): Look {
   return { ...doing(look, ...deletions, made, ...rest), starts: true }
 }
 
-/** The Job that was just made is written down with the uid that it got. */
+/** Adds the newly created Job to `status.active`. */
 function withStarted(look: Look, { time, replaced, status: before }: Started): Look {
   const { cronJob, view } = look
   const status = replaced.reduce(withoutActive, before)
@@ -244,15 +238,13 @@ function schedule(look: Look): Look {
   return doing(warned, ...excuse, ...waiting)
 }
 
-// ---- one look ----
-
 const isSame = (one: CronJobStatus, other: CronJobStatus): boolean =>
   one.lastScheduleTime === other.lastScheduleTime &&
   one.lastSuccessfulTime === other.lastSuccessfulTime &&
   activeOf(one).length === activeOf(other).length &&
   activeOf(one).every(({ uid }, index) => uid === activeOf(other)[index]!.uid)
 
-/** The status is written after the Jobs, before what is left to wait for. */
+/** Inserts the status update after the Job requests and before the requeue. */
 function written({ cronJob, status, commands, starts }: Look): readonly Command[] {
   if (starts || isSame(status, cronJob.status ?? {})) return commands
   const waits = commands.filter((command) => command.do === 'lookAgain')

@@ -1,10 +1,10 @@
 /**
- * The driver of a cloud's disks, as CSI wants one: it makes a disk for a claim in the zone of the Pod, attaches it to one node after another, makes it
- * larger, and deletes it. The cloud is made up; what happens is what the programs beside every driver do.
+ * A CSI driver for the fictional cloud's disks, with its sidecars. It provisions a disk in the Pod's zone, and
+ * attaches, expands and deletes it.
  *
  * Upstream: github.com/kubernetes-csi/{external-provisioner,external-attacher,external-resizer,node-driver-registrar}
- * Left out: each of those programs' own name in Events; that kubelets, and not the driver, say which volumes are in use and that a file
- * system has grown; finalizers by which the attacher holds volumes.
+ * Left out: a separate Event source for each sidecar, and the attacher's finalizer on PersistentVolumes. The driver,
+ * not the kubelet, reports `volumesInUse` and file system expansion.
  */
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import type {
@@ -63,7 +63,7 @@ const isStandIn = (view: View): boolean =>
 
 const isAvailable = (view: View): boolean => isStandIn(view) || isRunning(view, CONTROLLER)
 
-/** What the cloud needs for each of its works. */
+/** The duration of each cloud operation. */
 const WORKING: Millis = seconds(2)
 
 interface Work {
@@ -71,7 +71,7 @@ interface Work {
   readonly done: Millis
 }
 
-/** Something takes a while: first `begin`, then `end` when the cloud has done it. */
+/** An asynchronous cloud operation: returns `begin` first, and `end` once it has completed. */
 export function inTwo(
   view: View,
   memory: unknown,
@@ -90,11 +90,9 @@ export function inTwo(
   return after > 0 ? [{ do: 'lookAgain', after }] : [{ do: 'remember', value: undefined }, ...end]
 }
 
-// ---- making ----
-
 const zoneOf = (node: KubeObject | undefined): string | undefined => node?.metadata.labels?.[ZONE]
 
-/** In the zone of the Pod that will use it; if nobody knows that Pod yet, in any. */
+/** The zone of the selected node, or a random zone if no node is selected. */
 function zoneFor(view: View, { metadata }: PersistentVolumeClaim): string | undefined {
   const selected = metadata.annotations?.[SELECTED_NODE]
   if (selected) return zoneOf(view.get('nodes', selected))
@@ -121,8 +119,6 @@ function diskFor(view: View, claim: PersistentVolumeClaim, storageClass: Storage
 }
 
 const PROTECTION = 'external-provisioner.volume.kubernetes.io/finalizer'
-
-// ---- growing ----
 
 type Condition = NonNullable<NonNullable<PersistentVolumeClaim['status']>['conditions']>[number]
 
@@ -152,7 +148,7 @@ const withGrowth = (claim: PersistentVolumeClaim, step: string, conditions: read
 
 const PENDING = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
 
-/** The disk is larger; now its file system has to be, where it is mounted. */
+/** Expands the file system on the node, after the disk has been expanded. */
 function growInside(view: View, claim: PersistentVolumeClaim, volume: PersistentVolume, memory: unknown) {
   const user = view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).find((pod) => pod.status?.phase === 'Running')
   if (!user) return [LOOK_LATER]
@@ -205,8 +201,6 @@ function settleClaim(view: View, key: Key, memory: unknown): readonly Command[] 
   return inTwo(view, memory, 'made', [begun(claim), ...copied], [made, succeeded(claim)])
 }
 
-// ---- deleting ----
-
 function settleVolume(view: View, name: Key): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, name)
   if (!volume || !isToBeDeleted(volume, NAME)) return []
@@ -220,8 +214,6 @@ function settleVolume(view: View, name: Key): readonly Command[] {
   const why = `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}`
   return [record(volume, 'Warning', 'VolumeFailedDelete', why), { do: 'retry' }]
 }
-
-// ---- attaching ----
 
 const ATTACHED_BY = 'external-attacher/disk-csi-example-com'
 
@@ -248,11 +240,9 @@ function settleAttachment(view: View, name: Key, memory: unknown): readonly Comm
   return oneStep(update(ATTACHMENTS, { ...attachment, metadata }))
 }
 
-// ---- nodes ----
-
 const MOST_DISKS = 25
 
-/** The node says that it has the driver, from when the driver's Pod is ready there until that is gone. */
+/** Lists the driver in the node's CSINode from when its node plugin Pod is ready until that Pod is deleted. */
 function register(view: View, node: Node): readonly Command[] {
   const { name, uid } = node.metadata
   const pods = view.by<Pod>('pods', 'node', name).filter((pod) => pod.metadata.labels?.app === ON_NODES)
@@ -278,7 +268,7 @@ function register(view: View, node: Node): readonly Command[] {
 
 const OWN = `kubernetes.io/csi/${NAME}^`
 
-/** The disks that Pods of a node use. */
+/** The volumes that Pods on the node use. */
 function usedOn(view: View, node: string): readonly string[] {
   const names = view.by<VolumeAttachment>(ATTACHMENTS, 'node', node).flatMap(({ spec }) => {
     const volume = view.get<PersistentVolume>(VOLUMES, spec.source.persistentVolumeName ?? '')
@@ -291,7 +281,7 @@ function usedOn(view: View, node: string): readonly string[] {
   return names.sort()
 }
 
-/** A node that is silent says no more what it uses: what it said last still counts. */
+/** A NotReady node keeps its last reported `volumesInUse`. */
 function settleNode(view: View, name: Key): readonly Command[] {
   const node = view.get<Node>('nodes', name)
   if (!node) return []
@@ -304,8 +294,6 @@ function settleNode(view: View, name: Key): readonly Command[] {
     ...(isNews ? [patchStatus('nodes', node, 'merge', { status: { volumesInUse } })] : []),
   ]
 }
-
-// ---- all of it ----
 
 const SETTLE: Readonly<Record<string, (view: View, key: Key, memory: unknown) => readonly Command[]>> = {
   claim: settleClaim,
@@ -324,14 +312,14 @@ const nodeOf = (object: KubeObject | undefined): readonly Key[] => {
   return name ? [`node ${name}`] : []
 }
 
-/** Pods of the driver itself, and those that may use a disk. */
+/** The driver's own Pods, and Pods with claims. */
 const isOfInterest = (pod: KubeObject): boolean =>
   pod.metadata.labels?.app === ON_NODES ||
   ((pod as Pod & { spec: { volumes?: readonly Volume[] } }).spec.volumes ?? []).some(
     (volume) => claimNameOf(pod.metadata.name, volume) !== undefined,
   )
 
-/** Everything, when the driver is made known. */
+/** Enqueues everything when the CSIDriver object is created or updated. */
 const all = (view: View): readonly Key[] => [
   ...view.list<KubeObject>('nodes').map((node) => `node ${keyOf(node)}`),
   ...view.list<KubeObject>(CLAIMS).map((claim) => `claim ${keyOf(claim)}`),

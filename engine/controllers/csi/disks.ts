@@ -1,5 +1,5 @@
 /**
- * A disk of the cloud, as a kubelet knows it: where it is mounted on a machine, and how one tells that it is there.
+ * Names and paths of CSI volumes, shared by the driver and the kubelet.
  *
  * Upstream: pkg/volume/csi/csi_util.go
  */
@@ -13,24 +13,22 @@ type Driven = NonNullable<NonNullable<PersistentVolume['spec']>['csi']>
 /** The name of the simulated CSI driver. */
 export const DISK_DRIVER = 'disk.csi.example.com'
 
-/** As Nodes call it. */
+/** The unique volume name used in a Node's status. */
 export const volumeNameOn = ({ driver, volumeHandle }: Driven): string => `kubernetes.io/csi/${driver}^${volumeHandle}`
 
-/** The directory of a volume on every machine that has mounted it. */
+/** The volume's staging directory on a machine. */
 export const directoryOf = ({ driver, volumeHandle }: Driven): string =>
   `/var/lib/kubelet/plugins/kubernetes.io/csi/${driver}/${sha256(volumeHandle)}`
 
-/** The name says which volume is attached where, so that it cannot be asked for twice. */
+/** The name is derived from the volume, driver and node, so the same attachment cannot be created twice. */
 export const attachmentName = (handle: string, driver: string, node: string): string =>
   `csi-${sha256(`${handle}${driver}${node}`)}`
 
-// ---- where disks are kept ----
-
-/** What a driver asks of those who keep the disks: it is done before anything else happens to them. */
+/** A request to the storage backend. It takes effect before any other operation on the disk. */
 export interface DiskWork {
   readonly driver: string
   readonly handle: string
-  /** Of which other disk this one is a copy; nothing where it goes. */
+  /** The source disk of a copy. Absent for a deletion. */
   readonly from?: string
 }
 

@@ -1,9 +1,9 @@
 /**
- * Rancher's local-path-provisioner, which small clusters have: a volume is a directory on the node of the Pod that uses it first. A helper Pod makes
- * the directory there, and another removes it.
+ * Rancher's local-path-provisioner. Each volume is a directory on the node selected for its first consumer, created and
+ * removed by a helper Pod.
  *
  * Upstream: github.com/rancher/local-path-provisioner
- * Left out: shared file systems, patterns for paths, several configurations, installing it into another namespace.
+ * Left out: shared file systems, path patterns, multiple configurations, and installation in another namespace.
  */
 import { type Draft, keyFor } from '../../api/object.ts'
 import type { ConfigMap, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.generated.ts'
@@ -38,8 +38,6 @@ const NAMESPACE = 'local-path-storage'
 const ITSELF = `${NAMESPACE}/app=local-path-provisioner`
 const CONFIGURATION = 'local-path-config'
 
-// ---- its configuration ----
-
 const configuration = (view: View): Readonly<Record<string, string>> =>
   view.get<ConfigMap>('configmaps', keyFor(NAMESPACE, CONFIGURATION))?.data ?? {}
 
@@ -50,7 +48,7 @@ interface NodePaths {
 
 const OTHERS = 'DEFAULT_PATH_FOR_NON_LISTED_NODES'
 
-/** Where volumes of a node lie, or why there is no such place. */
+/** The base directory for a node's volumes, or an error message. */
 function placeOn(view: View, node: string): { readonly path: string } | string {
   const { nodePathMap = [] } = JSON.parse(configuration(view)['config.json'] ?? '{}') as { nodePathMap?: NodePaths[] }
   const found = nodePathMap.find((one) => one.node === node) ?? nodePathMap.find((one) => one.node === OTHERS)
@@ -58,8 +56,6 @@ function placeOn(view: View, node: string): { readonly path: string } | string {
   const [path] = found.paths
   return path === undefined ? `no local path available on node ${node}` : { path }
 }
-
-// ---- the helper ----
 
 type Action = 'create' | 'delete'
 
@@ -116,7 +112,7 @@ function helper(view: View, action: Action, { volume, node, path, bytes }: Place
 
 const PATIENCE = seconds(120)
 
-/** Sends a helper and waits until it is done: then `next` is done, or `fail` when it takes too long. */
+/** Runs a helper Pod. Returns `next` once it succeeds, or `fail` on timeout. */
 function byHelper(
   view: View,
   action: Action,
@@ -131,8 +127,6 @@ function byHelper(
   const why = `failed to ${action} volume ${place.volume}: create process timeout after 120 seconds`
   return [remove('pods', pod), ...fail(why)]
 }
-
-// ---- claims ----
 
 const MODES: readonly string[] = ['ReadWriteOnce', 'ReadWriteOncePod']
 
@@ -177,8 +171,6 @@ function settleClaim(view: View, claim: PersistentVolumeClaim): readonly Command
   if (!storageClass || view.get(VOLUMES, volumeNameFor(claim))) return []
   return isRunning(view, ITSELF) ? provision(view, claim, storageClass) : [LOOK_LATER]
 }
-
-// ---- volumes ----
 
 function settleVolume(view: View, volume: PersistentVolume): readonly Command[] {
   if (!isToBeDeleted(volume, NAME) || volume.metadata.deletionTimestamp) return []

@@ -1,9 +1,9 @@
 /**
- * What all provisioners have in common: they wait for claims that ask for them by name, make a volume for each, and delete it when nobody has it
- * any more. A provisioner is a program in a Pod: while that does not run, claims wait.
+ * Shared logic of external provisioners, which create a volume for each claim that names them and delete it once it is
+ * Released. Claims stay Pending while the provisioner's Pod is not running.
  *
  * Upstream: sigs.k8s.io/sig-storage-lib-external-provisioner/controller
- * Left out: the number of the program's run in the source of its Events; several that share the work.
+ * Left out: the instance ID in the Event source, and multiple replicas.
  */
 import { keyOf } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.generated.ts'
@@ -19,10 +19,10 @@ export const ASKED = 'volume.kubernetes.io/storage-provisioner'
 export const MADE_BY = 'pv.kubernetes.io/provisioned-by'
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 
-/** How soon it is looked whether something that was begun is done. */
+/** The poll interval for an operation in progress. */
 export const LOOK_SOON: Command = { do: 'lookAgain', after: seconds(1) }
 
-/** Nobody is there to do it: somebody may come. */
+/** The retry interval while the provisioner is not running. */
 export const LOOK_LATER: Command = { do: 'lookAgain', after: seconds(5) }
 
 /** Whether a Pod with this label is ready: `namespace/label=value`. */
@@ -31,7 +31,10 @@ export const isRunning = (view: View, label: string): boolean =>
 
 export const volumeNameFor = ({ metadata }: PersistentVolumeClaim): string => `pvc-${metadata.uid}`
 
-/** The class of a claim that waits for this provisioner, and knows its node if it has to. */
+/**
+ * Returns the claim's StorageClass if the claim is ready for this provisioner, including a selected node where one is
+ * required.
+ */
 export function classToServe(view: View, claim: PersistentVolumeClaim, provisioner: string): StorageClass | undefined {
   const { annotations = {} } = claim.metadata
   if (annotations[ASKED] !== provisioner || claim.spec?.volumeName) return undefined
@@ -40,13 +43,11 @@ export function classToServe(view: View, claim: PersistentVolumeClaim, provision
   return found.volumeBindingMode === 'WaitForFirstConsumer' && !annotations[SELECTED_NODE] ? undefined : found
 }
 
-/** Whether the provisioner made it, and nobody has it any more. */
+/** Whether the volume belongs to this provisioner, is Released, and has reclaim policy Delete. */
 export const isToBeDeleted = ({ metadata, spec, status }: PersistentVolume, provisioner: string): boolean =>
   metadata.annotations?.[MADE_BY] === provisioner &&
   spec?.persistentVolumeReclaimPolicy === 'Delete' &&
   status?.phase === 'Released'
-
-// ---- what the claim is told ----
 
 export const begun = (claim: PersistentVolumeClaim): Command =>
   record(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${keyOf(claim)}"`)
@@ -54,18 +55,16 @@ export const begun = (claim: PersistentVolumeClaim): Command =>
 export const succeeded = (claim: PersistentVolumeClaim): Command =>
   record(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volumeNameFor(claim)}`)
 
-/** It is tried again. */
+/** Records the failure and retries. */
 export const failed = (claim: PersistentVolumeClaim, why: string): readonly Command[] => {
   const className = JSON.stringify(claim.spec?.storageClassName ?? '')
   const says = `failed to provision volume with StorageClass ${className}: ${why}`
   return [record(claim, 'Warning', 'ProvisioningFailed', says), { do: 'retry' }]
 }
 
-// ---- the volume ----
-
 type Specification = NonNullable<PersistentVolume['spec']>
 
-/** A volume that is the claim's from the beginning. */
+/** Builds a volume that is pre-bound to the claim. */
 export function volumeFor(
   claim: PersistentVolumeClaim,
   { metadata, provisioner, reclaimPolicy = 'Delete', mountOptions }: StorageClass,

@@ -23,7 +23,7 @@ const write = (store: Store, resource: string, key: string, object: object): Sto
 const look = (store: Store, memory?: unknown, heard = store): readonly Command[] =>
   daemonSetController.reconcile(viewOf(store, at, heard), KEY, memory)
 
-/** Carries out the creations of a plan. */
+/** Applies the create requests of a plan to the store. */
 const created = (store: Store, plan: readonly Command[]): Store =>
   plan.reduce((state, command, index) => {
     if (command.do !== 'ask' || command.ask.verb !== 'create') return state

@@ -1,9 +1,9 @@
 /**
- * Runs one Pod on every node that a DaemonSet wants: makes those that are missing, removes those that are too many or in the wrong place, and
- * replaces old ones by new a few nodes at a time.
+ * The DaemonSet controller runs one Pod on every eligible node. It creates missing Pods, deletes duplicate or
+ * misscheduled ones, and performs rolling updates.
  *
  * Upstream: pkg/controller/daemon/daemon_controller.go
- * Left out: the limit of 250 Pods per look.
+ * Left out: the burst limit of 250 Pods per sync.
  */
 import { controllerOf, isDeleting, type Key, keyFor, keyOf } from '../../api/object.ts'
 import type { DaemonSet, Node, Pod } from '../../api/types.generated.ts'
@@ -19,24 +19,24 @@ import { report } from './status.ts'
 
 const DAEMON_SETS = 'daemonsets.apps'
 
-/** Everything that one look at a DaemonSet sees. */
+/** The inputs of one sync. */
 export interface Situation {
   readonly view: View
   readonly set: DaemonSet
-  /** Of the current template. */
+  /** The hash of the current template. */
   readonly hash: string
   readonly places: readonly Place[]
-  /** Pods for nodes that are not there. */
+  /** Unscheduled Pods whose target node does not exist. */
   readonly lost: readonly Pod[]
 }
 
 export interface Changes {
-  /** Nodes that get a Pod. */
+  /** Nodes on which to create a Pod. */
   readonly start: readonly string[]
   readonly stop: readonly Pod[]
 }
 
-/** It has ended and is about to go: nobody need wait for that. */
+/** A terminal Pod that is being deleted does not block its replacement. */
 const isOver = (pod: Pod): boolean => isDeleting(pod) && isPodTerminal(pod)
 
 function situationOf(view: View, set: DaemonSet, hash: string, pods: readonly Pod[]): Situation {
@@ -55,14 +55,14 @@ function situationOf(view: View, set: DaemonSet, hash: string, pods: readonly Po
   return { view, set, hash, places, lost: [...byNode.values()].flat().filter(({ spec }) => !spec?.nodeName) }
 }
 
-/** Nodes come in an order of chance, as upstream's cache gives them. */
+/** Upstream's node lister returns nodes in random order. */
 const shuffled = ({ view }: Situation, nodes: readonly string[]): readonly string[] =>
   nodes
     .map((node) => [view.draw('daemon', node), node] as const)
     .sort(([a], [b]) => a - b)
     .map(([, node]) => node)
 
-/** Pods are made in batches that double as long as all goes well. */
+/** Creates Pods in slow-start batches. */
 function carryOut(situation: Situation, { start, stop }: Changes, otherwise: readonly Command[]): readonly Command[] {
   const { set, hash } = situation
   const { namespace } = set.metadata
@@ -117,13 +117,16 @@ const lifeOf = (pods: readonly Pod[]): string =>
     .sort()
     .join()
 
-/** Whether the news of all Pods that were made and deleted has come: until then nothing more is done. */
+/**
+ * Upstream's expectations: nothing is created or deleted until the informer has observed earlier creations and
+ * deletions.
+ */
 const isSameLife = (heard: readonly Pod[], known: readonly Pod[]): boolean => lifeOf(heard) === lifeOf(known)
 
-/** What is kept between two looks. */
+/** State kept between syncs. */
 interface Memory {
   readonly failures?: Failures
-  /** Pods were made or deleted, and the status does not say so yet. */
+  /** Pods were created or deleted, and the status has not been updated yet. */
   readonly hasActed?: true
 }
 
@@ -131,7 +134,10 @@ const remember = (value: Memory): Command => ({ do: 'remember', value })
 
 const LOOK_AGAIN: Command = { do: 'lookAgain', after: 0 }
 
-/** First what is missing or too many; only when there is nothing of that, the roll goes on. After each step the status is told. */
+/**
+ * Fixes missing and excess Pods first, and continues the rolling update only if there are none. The status is updated
+ * after each step.
+ */
 function manage(situation: Situation, cleaning: readonly Command[], known: Memory): readonly Command[] {
   const { failures } = known
   const found = excess(situation, failures)
@@ -142,12 +148,10 @@ function manage(situation: Situation, cleaning: readonly Command[], known: Memor
   return [after, ...found.notes, ...carryOut(situation, changes, [...told, { do: 'retry' }]), LOOK_AGAIN]
 }
 
-// ---- what concerns whom ----
-
 const isSame = (before: Node, after: Node): boolean =>
   before.metadata.labels === after.metadata.labels && before.spec === after.spec
 
-/** A node concerns a DaemonSet that lacks a Pod there, or has one that may not stay. */
+/** Enqueues the DaemonSets that lack a Pod on the node, or have one that must not keep running. */
 function keysOfNode({ before, after }: Change, view: View): readonly Key[] {
   const node = after as Node | undefined
   if (!node || (before && isSame(before as Node, node))) return []

@@ -1,5 +1,5 @@
 /**
- * The Pod of a DaemonSet: made for one node by name, and willing to stay there through nearly everything that may be wrong with it.
+ * Builds a DaemonSet's Pod, which is pinned to one node by node affinity and tolerates the node condition taints.
  *
  * Upstream: pkg/controller/daemon/util/daemonset_util.go
  */
@@ -53,7 +53,7 @@ const tolerationsOf = remembered((spec: PodSpec): readonly Toleration[] => {
   return [...own, ...needed.filter((one) => !own.some((other) => isSame(one, other)))]
 })
 
-/** Names the node and keeps everything else that was preferred. What was required chose the node already. */
+/** Replaces the required node affinity, which the node already satisfies, with the node's name. */
 function affinityFor(affinity: Affinity | undefined, node: string): Affinity {
   const named: NodeSelectorTerm = { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }
   const required = { nodeSelectorTerms: [named] }
@@ -89,7 +89,7 @@ export function daemonPod(set: DaemonSet, hash: string, node: string): Record<st
   }
 }
 
-/** Whether a Pod is of the template as it is now. */
+/** Whether the Pod was created from the current template. */
 export function isUpdated(set: DaemonSet, pod: Pod, hash: string): boolean {
   const { labels = {} } = pod.metadata
   const generation = generationOf(set)
@@ -99,7 +99,7 @@ export function isUpdated(set: DaemonSet, pod: Pod, hash: string): boolean {
 const namesIn = (terms: readonly NodeSelectorTerm[]): readonly string[] =>
   terms.flatMap(({ matchFields = [] }) => matchFields.flatMap(({ values = [] }) => values))
 
-/** Where a Pod is, or for which node it was made. */
+/** The Pod's node, or the node that its affinity names. */
 export function targetOf({ spec }: Pod): string | undefined {
   if (spec?.nodeName) return spec.nodeName
   const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
@@ -107,9 +107,9 @@ export function targetOf({ spec }: Pod): string | undefined {
 }
 
 export interface Fitness {
-  /** A Pod shall be made if there is none. */
+  /** Upstream's shouldRun: create a Pod if there is none. */
   readonly start: boolean
-  /** A Pod that is there may stay. */
+  /** Upstream's shouldContinueRunning: keep an existing Pod. */
   readonly stay: boolean
 }
 
@@ -117,7 +117,7 @@ const UNFIT: Fitness = { start: false, stay: false }
 
 const isEvicting = ({ effect }: Taint): boolean => effect === 'NoExecute'
 
-/** Whether a DaemonSet wants this node, and whether the node's taints let it in. */
+/** Checks the DaemonSet's node name, node affinity and tolerations against the node. */
 export function fitness({ spec }: DaemonSet, node: Node): Fitness {
   const pod = spec.template.spec!
   const facts = nodeFacts(node)

@@ -1,9 +1,9 @@
 /**
- * What a DaemonSet has been: a ControllerRevision for each template it ever had, numbered in the order in which they were wanted last. Going
- * back to one gives it the highest number again.
+ * The revision history of a DaemonSet: one ControllerRevision per template. A rollback gives the old revision the
+ * highest number.
  *
  * Upstream: pkg/controller/daemon/update.go (constructHistory, snapshot, cleanupHistory)
- * Left out: joining two revisions of the same template, and labelling revisions that have none, which only older versions left behind.
+ * Left out: deduplicating revisions and labelling unlabelled ones, which only older Kubernetes versions needed.
  */
 import { equalJson } from '../../api/equal.ts'
 import { keyFor } from '../../api/object.ts'
@@ -19,11 +19,11 @@ export const HASH_LABEL = 'controller-revision-hash'
 export interface History {
   readonly current: ControllerRevision | undefined
   readonly old: readonly ControllerRevision[]
-  /** What must be written before the history is as it should be. */
+  /** The writes that bring the history up to date. */
   readonly commands: readonly Command[]
 }
 
-/** Another template has the same hash: a count makes it another. */
+/** On a hash collision, increments `collisionCount` so that the next hash differs. */
 function countCollision(set: DaemonSet): Command {
   const collisionCount = (set.status?.collisionCount ?? 0) + 1
   return updateStatus('daemonsets.apps', { ...set, status: { ...set.status!, collisionCount } } as DaemonSet)
@@ -51,7 +51,7 @@ export function historyOf(view: View, set: DaemonSet): History {
 
 export const hashOf = ({ metadata }: ControllerRevision | Pod): string | undefined => metadata.labels?.[HASH_LABEL]
 
-/** Forgets the oldest revisions that no Pod lives by, down to as many as shall be kept. */
+/** Deletes the oldest revisions that no Pod uses, down to `revisionHistoryLimit`. */
 export function forgetOld(
   set: DaemonSet,
   old: readonly ControllerRevision[],

@@ -1,6 +1,6 @@
 /**
- * What is wrong on a node, whatever the template: no Pod where one should be, one where none should be, several, or one that has ended. A Pod
- * that fails again and again is replaced ever more slowly, because its kubelet may have good reasons.
+ * Decides which daemon Pods to create or delete on each node, regardless of revision. Failed Pods are replaced with
+ * exponential backoff, to avoid a hot loop with a kubelet that rejects them.
  *
  * Upstream: pkg/controller/daemon/daemon_controller.go (podsShouldBeOnNode)
  */
@@ -14,30 +14,30 @@ import type { Changes, Situation } from './controller.ts'
 import type { Fitness } from './daemon-pod.ts'
 import { hashOf } from './history.ts'
 
-/** A node and the Pods that are there, or were made for it. */
+/** A node and the daemon Pods that run on it or target it. */
 export interface Place {
   readonly node: string
   readonly fit: Fitness
   readonly pods: readonly Pod[]
 }
 
-/** When a failed Pod was last removed from a node, and how long the next must wait. */
+/** When a failed Pod was last deleted on a node, and the current backoff. */
 interface Failure {
   readonly at: Millis
   readonly pause: Millis
 }
 
 export interface Failures {
-  /** A new generation begins anew. */
+  /** The backoff resets with each generation. */
   readonly generation: number
   readonly nodes: Readonly<Record<string, Failure>>
 }
 
 export interface Excess extends Changes {
   readonly notes: readonly Command[]
-  /** Nodes from which a failed Pod goes. */
+  /** Nodes on which a failed Pod is deleted. */
   readonly failed: readonly string[]
-  /** Until a failed Pod may be replaced. */
+  /** The time until the next backoff expires. */
   readonly wait: Millis | undefined
 }
 
@@ -47,7 +47,7 @@ const LONGEST_PAUSE: Millis = minutes(15)
 const failureOn = ({ set }: Situation, node: string, failures: Failures | undefined): Failure | undefined =>
   failures?.generation === (set.status?.observedGeneration ?? 0) ? failures.nodes[node] : undefined
 
-/** The failures with those of this look. */
+/** Adds this sync's failures to the backoff state. */
 export function failuresAfter(
   { set, view }: Situation,
   { failed }: Excess,
@@ -66,13 +66,13 @@ export function failuresAfter(
 
 const createdAt = ({ metadata }: Pod): Millis => instantOf(metadata.creationTimestamp) ?? 0
 
-/** Those that have a node first, then the oldest. */
+/** Scheduled Pods first, then the oldest. */
 export const byAge = (a: Pod, b: Pod): number =>
   Number(!a.spec?.nodeName) - Number(!b.spec?.nodeName) ||
   createdAt(a) - createdAt(b) ||
   (a.metadata.name < b.metadata.name ? -1 : 1)
 
-/** Scratch pad of one look. */
+/** The mutable result of one sync. */
 interface Found {
   start: string[]
   stop: Pod[]
@@ -109,7 +109,7 @@ function removeSucceeded({ set }: Situation, { node }: Place, pod: Pod, found: F
   found.stop.push(pod)
 }
 
-/** Those that go on running; what has ended is removed. */
+/** Deletes terminal Pods and returns the rest, oldest first. */
 function running(situation: Situation, place: Place, failures: Failures | undefined, found: Found): readonly Pod[] {
   const left: Pod[] = []
   for (const pod of place.pods) {
@@ -128,7 +128,7 @@ export const allowsSurge = ({ set }: Pick<Situation, 'set'>): boolean =>
 export const isAvailable = ({ set, view }: Situation, pod: Pod): boolean =>
   availableIn(pod, set.spec.minReadySeconds ?? 0, view.now) === 0
 
-/** While a node surges there may be one old and one new Pod, until the old is no longer needed. */
+/** During a surge, a node may have one old and one new Pod until the new one is available. */
 function superfluous(situation: Situation, pods: readonly Pod[]): readonly Pod[] {
   const isNew = (pod: Pod) => hashOf(pod) === situation.hash
   const fresh = pods.find(isNew)

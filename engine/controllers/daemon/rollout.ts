@@ -1,6 +1,6 @@
 /**
- * Replaces the Pods of an old template, a few nodes at a time: an old Pod goes first and the new one comes after it, or, with a surge, the other
- * way round.
+ * The rolling update of a DaemonSet. The old Pod is deleted before the new one is created, or afterwards if `maxSurge`
+ * is set.
  *
  * Upstream: pkg/controller/daemon/update.go (rollingUpdate)
  */
@@ -16,7 +16,7 @@ interface Pair {
   readonly old: Pod | undefined
 }
 
-/** The new and the old Pod of a node; undefined while there are several of a kind. */
+/** The new and the old Pod on a node. Undefined if there are several of either. */
 function pairOn({ set, hash }: Situation, { pods }: Place): Pair | undefined {
   const left = pods.filter((pod) => !isDeleting(pod))
   const fresh = left.filter((pod) => isUpdated(set, pod, hash))
@@ -25,7 +25,7 @@ function pairOn({ set, hash }: Situation, { pods }: Place): Pair | undefined {
 }
 
 interface Limits {
-  /** How many nodes are to run the daemon. */
+  /** The number of nodes that should run the daemon. */
   readonly desired: number
   readonly unavailable: number
   readonly surge: number
@@ -39,7 +39,7 @@ function limitsOf({ set, places }: Situation): Limits {
   return { desired, surge, unavailable: surge === 0 ? Math.max(1, unavailable) : unavailable }
 }
 
-/** Old Pods that serve nobody go at once, the others as far as the nodes without an available Pod allow. */
+/** Deletes unavailable old Pods immediately, and available ones within `maxUnavailable`. */
 function replaceInPlace(situation: Situation, places: readonly Place[]): Changes {
   const useless: Pod[] = []
   const serving: Pod[] = []
@@ -54,15 +54,15 @@ function replaceInPlace(situation: Situation, places: readonly Place[]): Changes
   return { start: [], stop: [...useless, ...serving.slice(0, more)] }
 }
 
-/** Whom a node offers to its users. */
+/** Whether the node has an available Pod. */
 const isServed = (situation: Situation, { fresh, old }: Pair): boolean => {
   const pod = old ?? fresh
   return pod !== undefined && isAvailable(situation, pod)
 }
 
 /**
- * New Pods come beside the old, and the old go when the new are available. On a node that takes no new Pod the old one stays until enough
- * others serve.
+ * Creates new Pods next to old ones, and deletes the old ones once the new are available. On a node that accepts no new
+ * Pod, the old one stays until enough others are available.
  */
 function surge(situation: Situation, places: readonly Place[]): Changes {
   const stop: Pod[] = []
@@ -90,7 +90,7 @@ function surge(situation: Situation, places: readonly Place[]): Changes {
 
 const NOTHING: Changes = { start: [], stop: [] }
 
-/** Nodes are gone through in an order of chance, as upstream's are. */
+/** Nodes are processed in random order, like upstream's map iteration. */
 export function rollOn(situation: Situation): Changes {
   const { set, view } = situation
   if (set.spec.updateStrategy?.type !== 'RollingUpdate') return NOTHING

@@ -1,5 +1,5 @@
 /**
- * What a DaemonSet says about itself: on how many nodes it should run, and how far it is.
+ * Computes and updates the status of a DaemonSet.
  *
  * Upstream: pkg/controller/daemon/daemon_controller.go (updateDaemonSetStatus)
  */
@@ -12,7 +12,7 @@ import type { Situation } from './controller.ts'
 import { isUpdated } from './daemon-pod.ts'
 import { byAge, isAvailable } from './node-places.ts'
 
-/** On each node the oldest Pod counts. */
+/** Only the oldest Pod on each node is counted. */
 const oldest = (pods: readonly Pod[]): Pod | undefined => [...pods].sort(byAge)[0]
 
 const count = <T>(list: readonly T[], holds: (item: T) => boolean): number => list.filter(holds).length
@@ -63,7 +63,7 @@ function nextAvailability({ set, view, places }: Situation): Millis | undefined 
   return waits.length > 0 ? Math.min(...waits) : undefined
 }
 
-/** Writes the status if it has changed, and looks again when time alone will change it. */
+/** Updates the status if it changed, and requeues for the next `minReadySeconds` expiry. */
 export function report(
   situation: Situation,
   observedGeneration = situation.set.metadata.generation,

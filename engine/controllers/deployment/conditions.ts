@@ -1,6 +1,6 @@
 /**
- * The conditions of a Deployment and their two clocks: a change of reason moves `lastUpdateTime`, only a change of status moves
- * `lastTransitionTime`, and the same reason again moves nothing.
+ * Deployment conditions. A new reason updates `lastUpdateTime`, a new status also updates `lastTransitionTime`, and an
+ * unchanged reason updates neither.
  *
  * Upstream: pkg/controller/deployment/util/deployment_util.go
  */
@@ -32,13 +32,13 @@ export function withoutCondition(status: DeploymentStatus, type: ConditionType):
 
 const NO_CONDITIONS: readonly DeploymentCondition[] = []
 
-/** The condition stands at the end, in place of what was said before. */
+/** Replaces the condition of the same type, moving it to the end. */
 export function putLast(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
   const others = (status.conditions ?? NO_CONDITIONS).filter(({ type }) => type !== condition.type)
   return { ...status, conditions: [...others, condition] }
 }
 
-/** The very same status, unless the condition says something new. */
+/** Returns the same object if the condition's status and reason are unchanged. */
 export function withCondition(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
   const current = findCondition(status, condition.type as ConditionType)
   if (current?.status !== condition.status) return putLast(status, condition)
@@ -46,7 +46,7 @@ export function withCondition(status: DeploymentStatus, condition: DeploymentCon
   return putLast(status, { ...condition, lastTransitionTime: current.lastTransitionTime })
 }
 
-/** The same for a condition that begins now, and mostly was told long ago. */
+/** Like `withCondition`, but builds the condition only if it changed. */
 export function telling(
   status: DeploymentStatus,
   type: ConditionType,

@@ -1,9 +1,9 @@
 /**
- * Runs an application as many Pods and replaces them by Pods of a new version without an outage. It makes no Pods itself: each
- * version gets a ReplicaSet, and a roll is nothing but scaling one up and the others down, a step at each look.
+ * The Deployment controller creates a ReplicaSet for each Pod template. A rollout scales the new ReplicaSet up and the
+ * old ones down, one step per sync.
  *
  * Upstream: pkg/controller/deployment/{deployment_controller,sync,rollback}.go
- * Left out: the annotation `deprecated.deployment.rollback.to` of the old extensions API.
+ * Left out: the `deprecated.deployment.rollback.to` annotation of the old extensions API.
  */
 import { controllerOf, isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import { EXISTENCE } from '../../client/aspects.ts'
@@ -28,8 +28,6 @@ import { forgetOldRevisions, newSize, removeOld, rollOn, startNew } from './roll
 import { spread, wasScaled } from './scaling.ts'
 import { TIMED_OUT } from './status.ts'
 
-// ---- the current ReplicaSet ----
-
 function withRevision(deployment: Deployment, revision: string): Deployment {
   if (deployment.metadata.annotations?.[REVISION] === revision) return deployment
   const annotations = { ...deployment.metadata.annotations, [REVISION]: revision }
@@ -48,19 +46,19 @@ const withProgress = (
     status: withCondition(deployment.status, newCondition('Progressing', outcome, reason, message, now)),
   }) as Deployment
 
-/** Goes on with a changed Deployment, which is written if it differs. */
+/** Continues with the updated Deployment, and writes it if it changed. */
 function becoming(roll: Roll, deployment: Deployment): Roll {
   if (deployment === roll.deployment) return roll
   return doing({ ...roll, deployment }, writeStatus(deployment, deployment.status))
 }
 
-/** The current ReplicaSet with the right number and annotations; undefined when it has them. */
+/** The new ReplicaSet with its revision and annotations updated, or undefined if they are current. */
 function renumbered({ current, deployment, old }: Roll): ReplicaSet | undefined {
   const next = current && broughtUpToDate(deployment, current, nextRevision(old))
   return next === current ? undefined : next
 }
 
-/** The Deployment takes over the number of its current ReplicaSet. */
+/** Copies the revision of the new ReplicaSet to the Deployment. */
 function withCurrent(roll: Roll): Roll {
   const { current, deployment, view } = roll
   if (!current) return roll
@@ -70,7 +68,7 @@ function withCurrent(roll: Roll): Roll {
   return becoming(roll, withProgress(numbered, 'True', 'FoundNewReplicaSet', found, view.now))
 }
 
-/** Somebody else has the name already: the next look will try another. */
+/** The ReplicaSet name is taken. The next sync uses a different hash. */
 function countCollision(roll: Roll): Roll {
   const { deployment } = roll
   const collisionCount = (deployment.status.collisionCount ?? 0) + 1
@@ -86,7 +84,7 @@ function creationFailed(roll: Roll, name: string): readonly Command[] {
   return [writeStatus(failed, failed.status), event, { do: 'retry' }]
 }
 
-/** Makes the ReplicaSet for a template that has none. Undefined when its name is taken. */
+/** Creates the ReplicaSet for the current template. Returns undefined on a name collision. */
 function makeNew(roll: Roll): Roll | undefined {
   const { deployment, view } = roll
   const replicas = newSize(deployment, 0, sumOf(roll.old, wanted))
@@ -106,16 +104,17 @@ function makeNew(roll: Roll): Roll | undefined {
   return becoming({ ...doing(roll, command), current }, told)
 }
 
-/** Goes on with the current ReplicaSet, which is made if there is none. */
+/** Continues with the new ReplicaSet, creating it if necessary. */
 function withNew(roll: Roll, goOn: (roll: Roll) => Roll): Roll {
   if (roll.current) return goOn(withCurrent(roll))
   const made = makeNew(roll)
   return made ? goOn(made) : countCollision(roll)
 }
 
-// ---- one look ----
-
-/** While paused, time does not count against the deadline: the condition says since when. */
+/**
+ * Records pause and resume in the Progressing condition, so that paused time does not count toward the progress
+ * deadline.
+ */
 function tellPause(roll: Roll): Roll {
   const { deployment, view } = roll
   const progressing = findCondition(deployment.status, 'Progressing')
@@ -174,8 +173,6 @@ function reconcile(view: View, key: Key): readonly Command[] {
   return next({ view, deployment, current, old, commands: claimed.commands }).commands
 }
 
-// ---- when to look ----
-
 const isDeployment = isOfApps('Deployment')
 
 const wanting = wantedBy(DEPLOYMENTS)
@@ -194,7 +191,7 @@ function keysOfReplicaSet({ before, after }: Change, view: View): readonly Key[]
   return keys
 }
 
-/** Recreate waits for the last old Pod to go. */
+/** The Recreate strategy waits for the last old Pod to be deleted. */
 function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
   const owner = after ? undefined : before && controllerOf(before)
   if (owner?.kind !== 'ReplicaSet') return []

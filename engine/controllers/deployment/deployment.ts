@@ -1,6 +1,5 @@
 /**
- * A Deployment as its controller reads it, and the small questions asked about it and its ReplicaSets everywhere: how many may be too
- * many, how many may be missing, which revision is this.
+ * The Deployment fields that the controller reads, with helpers for surge, availability and revisions.
  *
  * Upstream: staging/src/k8s.io/api/apps/v1/types.go, pkg/controller/deployment/util/deployment_util.go
  */
@@ -57,7 +56,7 @@ export const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas'
 export const MAX_REPLICAS = 'deployment.kubernetes.io/max-replicas'
 export const HASH_LABEL = 'pod-template-hash'
 
-/** `25%` of the replicas, or a number as it is. */
+/** Resolves an integer or a percentage of `total`. */
 function scaled(value: number | string | undefined, total: number, round: (share: number) => number): number {
   if (typeof value !== 'string') return value ?? 0
   return round((Number.parseInt(value, 10) * total) / 100)
@@ -68,7 +67,10 @@ interface Fences {
   readonly unavailable: number
 }
 
-/** Surge is rounded up and unavailability down; when both come to nothing, one Pod may be missing, or no roll would ever move. */
+/**
+ * `maxSurge` rounds up and `maxUnavailable` down. If both are zero, one Pod may be unavailable, so that the rollout can
+ * progress.
+ */
 const fencesOf = remembered((spec: Deployment['spec']): Fences => {
   if (isRecreate(spec)) return { surge: 0, unavailable: 0 }
   const { maxSurge, maxUnavailable } = spec.strategy.rollingUpdate ?? {}
@@ -86,13 +88,11 @@ export const maxSurge = (deployment: Deployment): number => fencesOf(deployment.
 export const maxUnavailable = (deployment: Deployment): number =>
   Math.min(fencesOf(deployment.spec).unavailable, deployment.spec.replicas)
 
-/** As many Pods as there may be at once. */
 export const maxReplicas = (deployment: Deployment): number => deployment.spec.replicas + maxSurge(deployment)
 
-/** As many Pods as must be there at all times. */
 export const minAvailable = (deployment: Deployment): number => deployment.spec.replicas - maxUnavailable(deployment)
 
-/** The greatest number that means "no limit" to the fields that take seconds or counts. */
+/** MaxInt32, which means no limit in these fields. */
 export const NO_LIMIT = 2_147_483_647
 
 export const hasDeadline = ({ spec }: Deployment): boolean =>
@@ -115,7 +115,7 @@ export const oldestFirst = (a: ReplicaSet, b: ReplicaSet): number =>
 
 export const INTEGER = /^[+-]?\d+$/
 
-/** NaN if it is none. */
+/** NaN if the text is not an integer. */
 const numberIn = rememberedByText((text) => (INTEGER.test(text) ? Number(text) : Number.NaN))
 
 /** The number in an annotation, if there is one. */
@@ -124,7 +124,7 @@ export function annotatedNumber({ metadata }: KubeObject, annotation: string): n
   return Number.isNaN(number) ? undefined : number
 }
 
-/** Anybody may write the annotation, and its numbers go as far as 64 bits do. */
+/** Users can write this annotation, so it is parsed as a 64-bit integer. */
 export function revisionOf({ metadata }: KubeObject): bigint {
   const text = metadata.annotations?.[REVISION]
   return text !== undefined && INTEGER.test(text) ? BigInt(text) : 0n

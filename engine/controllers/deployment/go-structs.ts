@@ -1,24 +1,25 @@
 /**
- * How Go names a Pod template and everything inside it: for each struct its fields in order, with their Go names and types. All of it
- * follows from the schema but for some names. The hash in a ReplicaSet's name is taken over a print-out of exactly this.
+ * The Go structs of a Pod template: field order, Go names and types, derived from the schema apart from some names.
+ * `pod-template-hash` is computed over a dump of these structs.
  *
- * Upstream: staging/src/k8s.io/api/core/v1/types.go, staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/types.go (v1.36.3)
+ * Upstream: staging/src/k8s.io/api/core/v1/types.go, staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/types.go
+ * (v1.36.3)
  */
 import type { Field, FieldType, Scalar } from '../../api/schema.ts'
 import { isCommonType, typeOf } from '../../api/schema-table.ts'
 
 export interface GoField {
   readonly name: string
-  /** Empty for an embedded struct, whose fields stand in the JSON of the one around it. */
+  /** Empty for an embedded struct, whose fields are inlined in JSON. */
   readonly json: string
   readonly type: string
 }
 
-/** What Go writes in capitals at the beginning of a name. */
+/** Initialisms that Go capitalizes at the start of a name. */
 const CAPITALS =
   /^(api|aws|csi|dns|fc|fs|gce|gmsa|grpc|http|ip|iqn|iscsi|nfs|os|pd|rbd|se|ssl|tcp|tty|uid)(?=[A-Z]|$)|^./
 
-/** Names that do not follow from those in JSON; of one struct alone where it stands before the name. */
+/** Go names that cannot be derived from the JSON name. A `Struct.` prefix limits an entry to that struct. */
 const GO_NAMES: Readonly<Record<string, string>> = {
   cephfs: 'CephFS',
   chapAuthDiscovery: 'DiscoveryCHAPAuth',
@@ -57,7 +58,7 @@ function typeName(is: FieldType): string {
 const readsItself = (is: FieldType): boolean =>
   'type' in is || ('scalar' in is && /quantity|time|intOrString/.test(is.scalar))
 
-/** The one time that is not behind a pointer. */
+/** The only timestamp that is not a pointer. */
 const CREATED = 'creationTimestamp'
 
 function fieldFrom(struct: string, json: string, { is, presence }: Field): GoField {
@@ -67,7 +68,7 @@ function fieldFrom(struct: string, json: string, { is, presence }: Field): GoFie
 
 const structs = new Map<string, readonly GoField[]>()
 
-/** Embedded structs are found on the way: their fields stand in the schema among those of the struct around them. */
+/** Also registers embedded structs, whose fields the schema lists inline. */
 function readStruct(struct: string, fields: Readonly<Record<string, Field>>): readonly GoField[] {
   const own: GoField[] = []
   const embedded = new Map<string, GoField[]>()
@@ -84,7 +85,7 @@ function readStruct(struct: string, fields: Readonly<Record<string, Field>>): re
   return own
 }
 
-/** The fields of `v1.PodSpec`; undefined when the type is no struct. */
+/** The fields of a type such as `v1.PodSpec`. Undefined if it is not a struct. */
 export function fieldsOf(type: string): readonly GoField[] | undefined {
   const known = structs.get(type)
   if (known) return known

@@ -1,9 +1,10 @@
 /**
- * The hash in a ReplicaSet's name (`web-7b9f957f94`) and in the `pod-template-hash` label of its Pods. It is what keeps the Pods of two
- * revisions apart, so it must be the same every time for the same template: FNV-1a over the template as Go prints it.
+ * Computes `pod-template-hash`, which is also the suffix of a ReplicaSet's name (`web-7b9f957f94`). As upstream, it is
+ * FNV-1a over a go-spew dump of the Pod template.
  *
  * Upstream: pkg/controller/controller_utils.go (ComputeHash), pkg/util/hash, the %#v printing of go-spew
- * Left out: quantities of more than about fifteen digits, which Go keeps in another form; their hash differs from upstream's.
+ * Left out: quantities of more than about 15 digits, which Go represents differently. Their hash differs from
+ * upstream's.
  */
 import { forgetful, rememberedByText } from '../../std/remembered.ts'
 import { fieldsOf, type GoField } from './go-structs.ts'
@@ -21,7 +22,7 @@ const goQuantity = (value: bigint, scale: number, text: string, format: string):
   `{i:(resource.int64Amount){value:(int64)${value} scale:(resource.Scale)${scale}} ` +
   `d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string)${text} Format:(resource.Format)${format}}`
 
-/** Go keeps the text beside the number only where it is plain that the text is the shortest. */
+/** Go caches the string form only when the parsed text is known to be canonical. */
 function printQuantity(value: unknown): string {
   const text = String(value)
   const [, digits = '0', suffix = ''] = /^([+-]?\d+)([a-zA-Z]*)$/.exec(text) ?? []
@@ -48,7 +49,7 @@ function printMap(value: Json | undefined, element: string): string {
 const printList = (value: readonly unknown[] | undefined, element: string): string =>
   value?.length ? `[${value.map((item) => print(element, item)).join(' ')}]` : '<nil>'
 
-/** A field, and where its value stands in the print-out of a struct that has nothing in it. */
+/** A field, and the position of its value in the dump of an empty struct. */
 interface Place {
   readonly json: string
   readonly type: string
@@ -56,7 +57,7 @@ interface Place {
   readonly end: number
 }
 
-/** Of the many fields of a Pod hardly any is there: a struct is printed as an empty one, with what it has put into its place. */
+/** Most fields are unset, so the set ones are spliced into a precomputed dump of the empty struct. */
 function printerOfStruct(fields: readonly GoField[]): (value: Json) => string {
   let empty = '{'
   const places = fields.map(({ name, json, type }, i): Place => {
@@ -88,7 +89,7 @@ const SPECIAL: Readonly<Record<string, Print>> = {
   'v1.ResourceList': (value) => printMap(value as Json | undefined, 'resource.Quantity'),
 }
 
-/** How values of a type are printed is worked out once. */
+/** Builds the printer for each type once. */
 const printerOf = rememberedByText((type): Print => {
   if (type.startsWith('[]')) return (value) => printList(value as readonly unknown[] | undefined, type.slice(2))
   if (type.startsWith('map[')) return (value) => printMap(value as Json | undefined, type.slice(type.indexOf(']') + 1))
@@ -98,7 +99,7 @@ const printerOf = rememberedByText((type): Print => {
   return SPECIAL[type] ?? ((value) => String(value ?? ZEROS[type] ?? ''))
 })
 
-/** The value alone: Go does not repeat the type of what stands in a list, in a map or behind a pointer. */
+/** Prints the value without its type, as go-spew does inside lists, maps and pointers. */
 const print = (type: string, value: unknown): string => printerOf(type)(value)
 
 const FNV_OFFSET = 0x811c9dc5
@@ -106,7 +107,7 @@ const FNV_PRIME = 0x01000193
 
 const mix = (hash: number, byte: number): number => Math.imul(hash ^ byte, FNV_PRIME)
 
-/** A character beyond ASCII, in UTF-8. */
+/** Hashes a non-ASCII code point as UTF-8. */
 function mixCharacter(hash: number, code: number): number {
   if (code < 0x800) return mix(mix(hash, 0xc0 | (code >> 6)), 0x80 | (code & 0x3f))
   const low = (rest: number) => mix(mix(rest, 0x80 | ((code >> 6) & 0x3f)), 0x80 | (code & 0x3f))
@@ -134,7 +135,7 @@ function mixCount(hash: number, count: number): number {
 
 const SAFE_LETTERS = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** Digits as letters that cannot spell a word. Upstream: apimachinery util/rand SafeEncodeString. */
+/** Encodes text without vowels, so that it cannot form words. Upstream: apimachinery util/rand SafeEncodeString. */
 export const safeEncoded = (text: string): string =>
   Array.from(text, (character) => SAFE_LETTERS[character.charCodeAt(0) % SAFE_LETTERS.length]).join('')
 
@@ -149,7 +150,7 @@ function templateSum(template: object): number {
   return sum
 }
 
-/** `7b9f957f94`: the template's hash; a collision count, if there is one, gives another. */
+/** Returns a hash such as `7b9f957f94`. The collision count, if set, is mixed in. */
 export function templateHash(template: object, collisionCount: number | undefined): string {
   const sum = templateSum(template)
   return safeEncoded(String((collisionCount === undefined ? sum : mixCount(sum, collisionCount)) >>> 0))

@@ -1,6 +1,6 @@
 /**
- * A Deployment that is scaled in the middle of a roll grows or shrinks in all its ReplicaSets at once, each in proportion to its size, so
- * that the risk of a bad revision stays as it was. What rounding leaves over goes to the largest.
+ * Proportional scaling. A Deployment scaled during a rollout resizes all active ReplicaSets in proportion to their
+ * sizes. The rounding remainder goes to the largest.
  *
  * Upstream: pkg/controller/deployment/sync.go (scale), util/deployment_util.go (GetReplicaSetProportion)
  */
@@ -17,10 +17,10 @@ import {
 } from './deployment.ts'
 import { all, type Roll, scale } from './roll.ts'
 
-/** Half away from zero. */
+/** Rounds half away from zero. */
 const rounded = (value: number): number => Math.trunc(value < 0 ? value - 0.5 : value + 0.5)
 
-/** How much a ReplicaSet would grow by itself, from what it was told the Deployment's size to be. */
+/** The ReplicaSet's proportional change, based on its max-replicas annotation. */
 function ownShare(replicaSet: ReplicaSet, deployment: Deployment): number {
   const size = replicaSet.spec.replicas
   if (deployment.spec.replicas === 0) return -size
@@ -34,7 +34,7 @@ function share(replicaSet: ReplicaSet, deployment: Deployment, toAdd: number, ad
   return toAdd > 0 ? Math.min(own, toAdd - added) : Math.max(own, toAdd - added)
 }
 
-/** The size for each, in the order given, of which the first takes what is left over. */
+/** The new sizes, in order. The first ReplicaSet takes the remainder. */
 function sizes(replicaSets: readonly ReplicaSet[], deployment: Deployment, toAdd: number): readonly number[] {
   let added = 0
   const grown = replicaSets.map((one) => {
@@ -45,7 +45,7 @@ function sizes(replicaSets: readonly ReplicaSet[], deployment: Deployment, toAdd
   return grown.map((size, i) => (i === 0 ? Math.max(0, size + toAdd - added) : size))
 }
 
-/** The largest first; of equals the newer when growing, the older when shrinking. */
+/** Largest first. Ties go to the newer when scaling up, and to the older when scaling down. */
 const bySize =
   (growing: boolean) =>
   (a: ReplicaSet, b: ReplicaSet): number =>

@@ -1,6 +1,6 @@
 /**
- * Revisions: each template of a Deployment that was ever rolled out has a ReplicaSet, numbered in the order in which they were last
- * made current. Here the current one is found, made, or brought up to date.
+ * Deployment revisions: finds, builds and annotates the ReplicaSet for the current template. Revision numbers follow
+ * the order in which templates last became current.
  *
  * Upstream: pkg/controller/deployment/sync.go (getNewReplicaSet), util/deployment_util.go (SetNewReplicaSetAnnotations)
  */
@@ -26,7 +26,7 @@ import { templateHash } from './hash.ts'
 
 export type Annotations = Readonly<Record<string, string>>
 
-/** What the ReplicaSet has of its own, or what concerns only the Deployment. */
+/** Annotations that are not copied from the Deployment to its ReplicaSet. */
 const NOT_COPIED: ReadonlySet<string> = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
   REVISION,
@@ -36,12 +36,12 @@ const NOT_COPIED: ReadonlySet<string> = new Set([
   'deprecated.deployment.rollback.to',
 ])
 
-/** Upstream's limit, in letters. */
+/** Upstream's limit, in characters. */
 const HISTORY_LENGTH = 2000
 
 const plain = forgetful<PodTemplate, PodTemplate>()
 
-/** The template as the Deployment has it, without the label that tells revisions apart. */
+/** The template without the `pod-template-hash` label. */
 function withoutHash(template: PodTemplate): PodTemplate {
   let known = plain.get(template)
   if (!known) {
@@ -53,7 +53,7 @@ function withoutHash(template: PodTemplate): PodTemplate {
   return known
 }
 
-/** With what a template was compared last, which is nearly always what it is compared with next. */
+/** Caches the last comparison of each template. */
 const compared = forgetful<PodTemplate, { readonly other: PodTemplate; readonly isSame: boolean }>()
 
 export function sameTemplate(one: PodTemplate, other: PodTemplate): boolean {
@@ -79,7 +79,7 @@ export function nextRevision(old: readonly ReplicaSet[]): string {
   return String(latest + 1n)
 }
 
-/** The numbers it had before, oldest first, as many as fit. */
+/** Appends to the revision history, dropping the oldest entries to fit the limit. */
 function historyWith(history: string, revision: string): string {
   if (!history) return revision
   const numbers = history.split(',')
@@ -89,7 +89,7 @@ function historyWith(history: string, revision: string): string {
   return [...numbers.slice(start), revision].join(',')
 }
 
-/** A ReplicaSet that becomes current again gets a new number and remembers the old one. */
+/** A ReplicaSet that becomes current again gets a new revision, and the old one moves to its history. */
 function renumbered(annotations: Annotations, next: string): Annotations {
   const old = annotations[REVISION]
   if (old === next || (old && !(INTEGER.test(old) && BigInt(old) < BigInt(next)))) return annotations
@@ -119,7 +119,7 @@ export const sizesAreTold = (replicaSet: ReplicaSet, deployment: Deployment): bo
   annotatedNumber(replicaSet, DESIRED_REPLICAS) === deployment.spec.replicas &&
   annotatedNumber(replicaSet, MAX_REPLICAS) === maxReplicas(deployment)
 
-/** The current ReplicaSet as it should be: the same object if it is. */
+/** Syncs annotations and `minReadySeconds`. Returns the same object if nothing changes. */
 export function broughtUpToDate(deployment: Deployment, replicaSet: ReplicaSet, revision: string): ReplicaSet {
   const before = replicaSet.metadata.annotations ?? NO_ANNOTATIONS
   const annotations = renumbered(copied(deployment, before), revision)
@@ -137,7 +137,7 @@ export type NewReplicaSet = Pick<ReplicaSet, 'apiVersion' | 'kind' | 'spec'> & {
   readonly metadata: Omit<ReplicaSet['metadata'], 'uid' | 'resourceVersion' | 'creationTimestamp'>
 }
 
-/** The ReplicaSet of a template that has none yet, before anyone has said how many Pods it gets. */
+/** Builds the ReplicaSet for the Deployment's current template. */
 export function newReplicaSet(deployment: Deployment, revision: string, replicas: number): NewReplicaSet {
   const { metadata, spec, status } = deployment
   const hash = templateHash(spec.template, status.collisionCount)

@@ -1,6 +1,4 @@
-/**
- * One look at a Deployment while its plan is being made: the ReplicaSets as they will be when the commands so far are carried out.
- */
+/** The state of one Deployment sync: the commands planned so far, and the ReplicaSets as they will be afterwards. */
 import { equalJson } from '../../api/equal.ts'
 import { keyOf } from '../../api/object.ts'
 import type { Command, View } from '../../client/controller.ts'
@@ -13,9 +11,9 @@ import { countedStatus, deadlineIn, rolloutStatus } from './status.ts'
 export interface Roll {
   readonly view: View
   readonly deployment: Deployment
-  /** The ReplicaSet of the Deployment's template. */
+  /** The new ReplicaSet, which has the Deployment's current template. */
   readonly current: ReplicaSet | undefined
-  /** All others. */
+  /** The old ReplicaSets. */
   readonly old: readonly ReplicaSet[]
   readonly commands: readonly Command[]
 }
@@ -29,7 +27,7 @@ export const doing = (roll: Roll, ...commands: readonly Command[]): Roll => ({
   commands: [...roll.commands, ...commands],
 })
 
-/** The roll with this version of one of its ReplicaSets. */
+/** Replaces one ReplicaSet in the sync state. */
 export function withReplicaSet(roll: Roll, replicaSet: ReplicaSet): Roll {
   const is = (one: ReplicaSet | undefined) => one?.metadata.uid === replicaSet.metadata.uid
   if (is(roll.current)) return { ...roll, current: replicaSet }
@@ -37,8 +35,8 @@ export function withReplicaSet(roll: Roll, replicaSet: ReplicaSet): Roll {
 }
 
 /**
- * A ReplicaSet that this plan has already scaled is written again whatever its version, because the version it will have is not
- * known yet. Nobody else writes its spec.
+ * A second update in the same sync is unconditional, because the new resourceVersion is not known yet. Only this
+ * controller writes the spec.
  */
 function forWriting(replicaSet: ReplicaSet, roll: Roll): ReplicaSet {
   if (roll.view.get<ReplicaSet>(REPLICA_SETS, keyOf(replicaSet)) === replicaSet) return replicaSet
@@ -57,7 +55,7 @@ function resized(replicaSet: ReplicaSet, replicas: number, deployment: Deploymen
   }
 }
 
-/** Gives a ReplicaSet a size, and tells it how large the Deployment is. */
+/** Sets a ReplicaSet's replicas and its desired-replicas and max-replicas annotations. */
 export function scale(roll: Roll, replicaSet: ReplicaSet, replicas: number, terms: AskTerms = {}): Roll {
   const { deployment } = roll
   const before = replicaSet.spec.replicas
@@ -70,14 +68,14 @@ export function scale(roll: Roll, replicaSet: ReplicaSet, replicas: number, term
   return withReplicaSet(doing(roll, command), next)
 }
 
-/** Only where the size itself changes. */
+/** Does nothing if the replica count is unchanged, even if the annotations are stale. */
 export const scaleIfNeeded = (roll: Roll, replicaSet: ReplicaSet, replicas: number, terms?: AskTerms): Roll =>
   replicaSet.spec.replicas === replicas ? roll : scale(roll, replicaSet, replicas, terms)
 
 export const writeStatus = (deployment: Deployment, status: DeploymentStatus): Command =>
   updateStatus(DEPLOYMENTS, { ...deployment, status } as Deployment)
 
-/** Goes on with a Deployment that has this status, which is written if it says anything new. */
+/** Continues with this status, and writes it if it changed. */
 function telling(roll: Roll, deployment: Deployment, status: DeploymentStatus): Roll {
   if (equalJson(status, deployment.status)) return roll
   const told = { ...deployment, status } as Deployment
@@ -85,8 +83,8 @@ function telling(roll: Roll, deployment: Deployment, status: DeploymentStatus): 
 }
 
 /**
- * The status, and the time at which the deadline may have passed. The status tells of the ReplicaSets as they were `before` this plan scaled
- * them; the next look will tell of what became of it.
+ * Updates the status and requeues for the progress deadline. The status reflects the ReplicaSets `before` this sync
+ * scaled them.
  */
 export function reportRollout(roll: Roll, before: Roll = roll): Roll {
   const { deployment, current, view } = before
@@ -96,7 +94,7 @@ export function reportRollout(roll: Roll, before: Roll = roll): Roll {
   return after === undefined ? told : doing(told, { do: 'lookAgain', after })
 }
 
-/** The status of a Deployment that is not rolling: paused, being scaled or deleted. */
+/** Updates the status of a Deployment that is paused, being scaled or being deleted. */
 export function reportCounts(roll: Roll, before: Roll = roll): Roll {
   const { deployment, current, view } = before
   const status = countedStatus(deployment, all(before), current, view.now)

@@ -1,6 +1,6 @@
 /**
- * How one revision takes over from another. Rolling: the new ReplicaSet grows as far as the surge allows, the old ones shrink as far as
- * enough Pods stay available, unhealthy Pods first. Recreate: all old Pods go before the first new one is made.
+ * The rollout strategies. RollingUpdate scales the new ReplicaSet up within `maxSurge` and the old ones down within
+ * `maxUnavailable`, unhealthy Pods first. Recreate deletes all old Pods before it creates new ones.
  *
  * Upstream: pkg/controller/deployment/{rolling,recreate,sync}.go
  */
@@ -26,7 +26,7 @@ import {
 import { activeOld, all, doing, type Roll, reportRollout, scaleIfNeeded } from './roll.ts'
 import { isComplete } from './status.ts'
 
-/** How large the new ReplicaSet may be now. */
+/** The number of replicas that the new ReplicaSet may have now. */
 export function newSize(deployment: Deployment, size: number, total: number): number {
   const { replicas } = deployment.spec
   if (recreates(deployment)) return replicas
@@ -43,7 +43,7 @@ function growNew(roll: Roll): Roll {
   return scaleIfNeeded(roll, current, next)
 }
 
-/** Takes from each ReplicaSet, oldest first, what it can spare, until `most` are taken. */
+/** Scales down old ReplicaSets, oldest first, by at most `limit` in total. */
 function shrink(roll: Roll, most: number, spare: (one: ReplicaSet) => number, terms: AskTerms): Roll {
   let state = roll
   let left = most
@@ -58,16 +58,16 @@ function shrink(roll: Roll, most: number, spare: (one: ReplicaSet) => number, te
 
 const unavailable = (one: ReplicaSet): number => one.spec.replicas - available(one)
 
-/** Old Pods that are not available help nobody: they go first. Of the others, only as many as may be missing. */
+/** Removes unavailable old Pods first, then available ones within `maxUnavailable`. */
 function shrinkOld(roll: Roll): Roll {
   const { current, deployment } = roll
   const active = activeOld(roll)
   if (active.length === 0) return roll
   const most = sumOf(all(roll), wanted) - minAvailable(deployment) - (current ? unavailable(current) : 0)
   if (most <= 0) return roll
-  // One that has yet to delete Pods which still are available confuses upstream's sums: it waits for the next look.
+  // Upstream's calculation fails if a ReplicaSet has more available Pods than desired, so wait for the next sync.
   if (active.some((one) => unavailable(one) < 0)) return roll
-  // When it cannot be done now, the status is told all the same.
+  // The status is still updated if scaling fails.
   const otherwise = reportRollout({ ...roll, commands: [] }).commands
   const cleaned = shrink(roll, most, unavailable, { otherwise })
   return shrink(cleaned, sumOf(all(cleaned), available) - minAvailable(deployment), wanted, { otherwise })
@@ -80,7 +80,7 @@ const cleanable = (one: ReplicaSet): boolean =>
 
 const byRevision = (a: ReplicaSet, b: ReplicaSet): number => Number(revisionOf(a) - revisionOf(b)) || oldestFirst(a, b)
 
-/** Deletes the oldest revisions beyond the history's limit. */
+/** Deletes the oldest ReplicaSets beyond `revisionHistoryLimit`. */
 export function forgetOldRevisions(roll: Roll): Roll {
   const { revisionHistoryLimit: limit = NO_LIMIT } = roll.deployment.spec
   if (limit === NO_LIMIT) return roll
@@ -94,7 +94,7 @@ export function forgetOldRevisions(roll: Roll): Roll {
 const forgetWhenDone = (roll: Roll): Roll =>
   isComplete(roll.deployment, roll.deployment.status) ? forgetOldRevisions(roll) : roll
 
-/** One step at a time: grow, or else shrink, or else clean up. */
+/** One step per sync: scale up, or else scale down, or else clean up. */
 export function rollOn(roll: Roll): Roll {
   const grown = growNew(roll)
   if (grown !== roll) return reportRollout(grown, roll)
@@ -106,7 +106,7 @@ export function rollOn(roll: Roll): Roll {
 const isRunning = (roll: Roll, one: ReplicaSet): boolean =>
   one.status.replicas > 0 || ownedBy<Pod>(roll.view, 'pods', one.metadata.uid).some((pod) => !isPodTerminal(pod))
 
-/** The old Pods go; `undefined` when they are gone. */
+/** Scales the old ReplicaSets to zero. Returns undefined once their Pods are gone. */
 export function removeOld(roll: Roll): Roll | undefined {
   const emptied = roll.old.filter(isActive).reduce((state, one) => scaleIfNeeded(state, one, 0), roll)
   if (emptied !== roll || roll.old.some((one) => isRunning(roll, one))) return reportRollout(emptied, roll)

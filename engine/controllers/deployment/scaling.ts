@@ -1,6 +1,6 @@
 /**
- * A Deployment that somebody scaled: its one ReplicaSet gets the new size. Only in the middle of a roll, when there are several, each gets
- * its share of it (proportions.ts).
+ * Handles a change of `spec.replicas`. A single active ReplicaSet is resized directly; several are scaled
+ * proportionally.
  *
  * Upstream: pkg/controller/deployment/sync.go (scale, isScalingEvent)
  */
@@ -18,7 +18,7 @@ import {
 import { scaleProportionally } from './proportions.ts'
 import { activeOld, all, type Roll, scaleIfNeeded } from './roll.ts'
 
-/** The only ReplicaSet with Pods, or, when none has any, the newest. */
+/** The only active ReplicaSet, or the latest if none is active. */
 function onlyOne(roll: Roll): ReplicaSet | undefined {
   const active = all(roll).filter(isActive)
   if (active.length > 1) return undefined
@@ -31,7 +31,7 @@ const isSaturated = (current: ReplicaSet | undefined, { spec }: Deployment): boo
   annotatedNumber(current, DESIRED_REPLICAS) === spec.replicas &&
   available(current) === spec.replicas
 
-/** Spreads a new number of replicas over the ReplicaSets that have any. */
+/** Distributes the desired replicas over the active ReplicaSets. */
 export function spread(roll: Roll): Roll {
   const only = onlyOne(roll)
   const { deployment, current } = roll
@@ -41,7 +41,7 @@ export function spread(roll: Roll): Roll {
   return recreates(deployment) ? roll : scaleProportionally(roll)
 }
 
-/** Whether somebody asked for another number of replicas since the ReplicaSets were last told. */
+/** Whether `spec.replicas` differs from the desired-replicas annotation of an active ReplicaSet. */
 export const wasScaled = (roll: Roll): boolean =>
   all(roll).some((one) => {
     const told = annotatedNumber(one, DESIRED_REPLICAS)

@@ -1,6 +1,5 @@
 /**
- * What a Deployment says of itself: counts over its ReplicaSets, whether enough Pods are available, and whether its roll goes forward,
- * is done, or has taken longer than it may.
+ * Computes a Deployment's status: replica counts, and the Available, Progressing and ReplicaFailure conditions.
  *
  * Upstream: pkg/controller/deployment/{sync,progress}.go
  */
@@ -18,7 +17,7 @@ import {
 const PROGRESS_DONE = 'NewReplicaSetAvailable'
 export const TIMED_OUT = 'ProgressDeadlineExceeded'
 
-/** What the ReplicaSets say of their Pods, together. */
+/** Totals over all ReplicaSets. */
 interface Counts {
   readonly observedGeneration: number
   readonly replicas: number
@@ -26,7 +25,7 @@ interface Counts {
   readonly readyReplicas: number
   readonly availableReplicas: number
   readonly unavailableReplicas: number
-  /** Undefined where one of them was looked at and says nothing of it. */
+  /** Undefined if a ReplicaSet has been synced but does not report it. */
   readonly terminatingReplicas: number | undefined
 }
 
@@ -61,7 +60,7 @@ const isTold = (counts: Counts, status: DeploymentStatus): boolean =>
   counts.terminatingReplicas === status.terminatingReplicas &&
   counts.observedGeneration === (status.observedGeneration ?? 0)
 
-/** Counts that are zero are left out, as the API leaves them out. */
+/** Zero counts are omitted, as in the API. */
 function withCounts({ collisionCount, conditions }: DeploymentStatus, counts: Counts): DeploymentStatus {
   const status: { -readonly [Field in keyof DeploymentStatus]: DeploymentStatus[Field] } = {}
   if (counts.observedGeneration > 0) status.observedGeneration = counts.observedGeneration
@@ -76,7 +75,7 @@ function withCounts({ collisionCount, conditions }: DeploymentStatus, counts: Co
   return status
 }
 
-/** The counts and Available; the other conditions as they were. The very same status where it has nothing new to say. */
+/** Updates the counts and the Available condition. Returns the same object if nothing changed. */
 export function countedStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -97,7 +96,7 @@ export function countedStatus(
       )
 }
 
-/** Every Pod is of the new template and available, and there is none too many. */
+/** Whether all replicas are updated and available, with no old ones left. */
 export const isComplete = ({ spec, metadata }: Deployment, status: DeploymentStatus): boolean =>
   (status.updatedReplicas ?? 0) === spec.replicas &&
   (status.replicas ?? 0) === spec.replicas &&
@@ -121,7 +120,7 @@ function hasTimedOut(deployment: Deployment, status: DeploymentStatus, now: Mill
   return progressing.reason === TIMED_OUT || deadlineOf(deployment, progressing) < now
 }
 
-/** Progress is told anew each time: the same reason again moves `lastUpdateTime`, which puts the deadline off. */
+/** Progress always refreshes `lastUpdateTime`, which extends the deadline. */
 function withProgress(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
   const current = findCondition(status, 'Progressing')
   return putLast(
@@ -148,14 +147,14 @@ function withRollout(
   return status
 }
 
-/** Nobody asks any more whether a roll that is done goes forward. */
+/** Progress is not tracked after a rollout has completed. */
 const isSettled = (deployment: Deployment, status: DeploymentStatus): boolean =>
   (status.replicas ?? 0) === (status.updatedReplicas ?? 0) &&
   findCondition(deployment.status, 'Progressing')?.reason === PROGRESS_DONE
 
 const failureOf = ({ status }: ReplicaSet) => status.conditions?.find(({ type }) => type === 'ReplicaFailure')
 
-/** The new ReplicaSet's failure to make Pods, or else that of an older one. */
+/** The ReplicaFailure condition of the new ReplicaSet, or else of an old one. */
 function replicaFailure(all: readonly ReplicaSet[], current: ReplicaSet | undefined): DeploymentCondition | undefined {
   let told = current && failureOf(current)
   for (const one of all) told ??= failureOf(one)
@@ -165,7 +164,7 @@ function replicaFailure(all: readonly ReplicaSet[], current: ReplicaSet | undefi
   return { type: 'ReplicaFailure', status, lastUpdateTime: time, lastTransitionTime: time, reason, message }
 }
 
-/** The status of a Deployment whose roll is being watched. */
+/** The status during a rollout, including the Progressing condition. */
 export function rolloutStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -179,7 +178,7 @@ export function rolloutStatus(
   return failure ? withCondition(status, failure) : withoutCondition(status, 'ReplicaFailure')
 }
 
-/** How long until the deadline may have passed; undefined when nobody waits for it. */
+/** The time until the progress deadline, or undefined if none applies. */
 export function deadlineIn(deployment: Deployment, status: DeploymentStatus, now: Millis): Millis | undefined {
   const progressing = findCondition(status, 'Progressing')
   if (!hasDeadline(deployment) || !progressing) return undefined

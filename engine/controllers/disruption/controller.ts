@@ -1,8 +1,9 @@
 /**
- * Counts, for each budget, how many of its Pods may go now. Who drains a node asks for that number, one Pod after the other.
+ * The disruption controller computes `disruptionsAllowed` for each PodDisruptionBudget, which the Eviction API then
+ * enforces.
  *
  * Upstream: pkg/controller/disruption/disruption.go
- * Left out: taking the condition DisruptionTarget back from Pods that nobody deleted after all.
+ * Left out: clearing a stale DisruptionTarget condition from Pods that were never deleted.
  */
 import { equalJson } from '../../api/equal.ts'
 import { goSelector } from '../../api/go-selector.ts'
@@ -19,7 +20,7 @@ import { expectedOf } from './expected.ts'
 
 const BUDGETS = 'poddisruptionbudgets.policy'
 
-/** A Pod that was let go counts as gone for this long, whether it is or not. */
+/** An evicted Pod counts as disrupted for this long, even if it is not deleted. */
 const DELETION_TIMEOUT = minutes(2)
 
 const podsOf = (view: View, { metadata, spec }: PodDisruptionBudget): readonly Pod[] =>
@@ -34,7 +35,7 @@ interface Leaving {
   readonly commands: readonly Command[]
 }
 
-/** Who was let go and is still there: those count as gone until their time is up. */
+/** The entries of `status.disruptedPods` that have not been deleted and have not timed out. */
 function leavingOf({ now }: View, { metadata, status }: PodDisruptionBudget, pods: readonly Pod[]): Leaving {
   const leaving: Record<string, string> = {}
   const commands: Command[] = []
@@ -60,7 +61,7 @@ function write(view: View, budget: PodDisruptionBudget, counted: PodDisruptionBu
   return equalJson(status, budget.status) ? [] : [updateStatus(BUDGETS, { ...budget, status } as PodDisruptionBudget)]
 }
 
-/** What cannot be counted allows nothing. */
+/** If the expected count is unknown, no disruptions are allowed. */
 const giveUp = (view: View, budget: PodDisruptionBudget, why: string): readonly Command[] => [
   record(
     budget,
@@ -101,17 +102,15 @@ function count(view: View, budget: PodDisruptionBudget): readonly Command[] {
   return [...none, ...unmanaged, ...leaving.commands, ...write(view, budget, status)]
 }
 
-// ---- when to look ----
-
 const budgetsFor = (view: View, { metadata }: KubeObject): readonly PodDisruptionBudget[] =>
   view
     .list<PodDisruptionBudget>(BUDGETS, metadata.namespace)
     .filter(({ spec }) => matchesSelector(spec.selector, metadata.labels))
 
-/** Before a Pod's key: it has more than one budget, which somebody should be told. */
+/** The prefix of a queue key for a Pod that matches several budgets. */
 const TORN = 'pod '
 
-/** Of several budgets only the first hears of a Pod. */
+/** Only the first matching budget is enqueued. */
 function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
   const pod = (after ?? before)!
   const [first, ...others] = budgetsFor(view, pod)

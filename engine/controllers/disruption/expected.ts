@@ -1,9 +1,9 @@
 /**
- * How many Pods a budget is about, and how many of them have to be well. A share, or a number that may be away, is one of what the Pods'
- * workloads want, and not of the Pods that happen to be there.
+ * Computes a PodDisruptionBudget's expected and desired healthy Pod counts. Percentages and `maxUnavailable` refer to
+ * the desired replicas of the Pods' controllers, not to the existing Pods.
  *
  * Upstream: pkg/controller/disruption/disruption.go (getExpectedPodCount)
- * Left out: workloads of custom resources, which upstream asks by their scale subresource.
+ * Left out: custom resource controllers, whose scale subresource upstream queries.
  */
 import { controllerOf, type KubeObject, keyFor, type OwnerReference, type ResourceName } from '../../api/object.ts'
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
@@ -13,7 +13,7 @@ import { scaledIntOrString } from '../../std/int-or-string.ts'
 export interface Expected {
   readonly pods: number
   readonly healthy: number
-  /** Pods that no workload keeps. */
+  /** Pods without a controller. */
   readonly unmanaged: readonly string[]
 }
 
@@ -35,7 +35,7 @@ function found(view: View, namespace: string, owner: OwnerReference): Workload |
   return workload?.metadata.uid === owner.uid ? workload : undefined
 }
 
-/** A ReplicaSet of a Deployment wants what the Deployment wants. */
+/** A ReplicaSet owned by a Deployment resolves to the Deployment. */
 function workloadOf(view: View, pod: Pod, owner: OwnerReference): Workload | undefined {
   const workload = found(view, pod.metadata.namespace ?? '', owner)
   const above = workload && controllerOf(workload)
@@ -47,7 +47,7 @@ interface Scale {
   readonly unmanaged: readonly string[]
 }
 
-/** What all workloads of the Pods want together, or a sentence that says why that is not known. */
+/** The total desired replicas of the Pods' controllers, or an error message. */
 function scaleOf(view: View, pods: readonly Pod[]): Scale | string {
   const wanted = new Map<string, number>()
   const unmanaged: string[] = []
@@ -71,7 +71,7 @@ const unscalable = ({ metadata }: Pod, { kind }: OwnerReference): string =>
     ? `${PLURALS[kind]} does not implement the scale subresource`
     : `found no controllers for pod ${JSON.stringify(metadata.name)}`
 
-/** A sentence when it cannot be worked out. */
+/** Returns an error message if the count cannot be determined. */
 export function expectedOf(view: View, { spec }: PodDisruptionBudget, pods: readonly Pod[]): Expected | string {
   const { maxUnavailable, minAvailable } = spec
   if (maxUnavailable === undefined && typeof minAvailable !== 'string')

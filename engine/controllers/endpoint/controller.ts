@@ -1,9 +1,8 @@
 /**
- * Keeps the old Endpoints object of each Service beside its slices, for programs that still read it. One object holds all addresses, which
- * is why slices replaced it.
+ * The Endpoints controller maintains the legacy Endpoints object of each Service, alongside its EndpointSlices.
  *
  * Upstream: pkg/controller/endpoint/endpoints_controller.go
- * Left out: truncation is by order, not in proportion to the size of each subset.
+ * Left out: proportional truncation. Addresses over capacity are dropped in order.
  */
 import { equalJson } from '../../api/equal.ts'
 import { isDeleting, type Key, type KubeObject } from '../../api/object.ts'
@@ -24,7 +23,7 @@ export interface Endpoints extends KubeObject {
 export const WRITTEN_BY = 'endpoints.kubernetes.io/managed-by'
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity'
 
-/** The Service's labels, but the two that the controller answers for. */
+/** The Service's labels, with the managed-by and headless labels set by the controller. */
 const labelsFor = remembered((service: Service): Readonly<Record<string, string>> => {
   const { [HEADLESS]: _, ...labels } = service.metadata.labels ?? {}
   return { ...labels, [WRITTEN_BY]: 'endpoint-controller', ...(isHeadless(service) && { [HEADLESS]: '' }) }
@@ -40,7 +39,7 @@ function annotationsFor(old: Endpoints | undefined, time: string | undefined, is
 
 type Metadata = Partial<KubeObject['metadata']>
 
-/** What was there stays but for labels and annotations, which are the controller's. */
+/** Keeps the existing metadata except for labels and annotations. */
 function metadataFor(service: Service, old: Endpoints | undefined, annotations: Metadata['annotations']): Metadata {
   const { name, namespace = '' } = service.metadata
   const before: Metadata = old?.metadata ?? { name, namespace }
@@ -49,7 +48,7 @@ function metadataFor(service: Service, old: Endpoints | undefined, annotations: 
   return { ...others, labels: labelsFor(service) }
 }
 
-/** `all` are the subsets before they were cut to what one object may hold. */
+/** `all` holds the subsets before truncation. */
 function write(
   service: Service,
   old: Endpoints | undefined,

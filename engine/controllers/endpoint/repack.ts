@@ -1,6 +1,6 @@
 /**
- * Handwritten subsets in the one form that all have that say the same: addresses that offer the same ports stand together, once, and whoever
- * is called unready anywhere is unready.
+ * Canonicalizes user-written subsets: addresses with the same ports are grouped and deduplicated. An address that is
+ * not ready anywhere counts as not ready.
  *
  * Upstream: pkg/api/v1/endpoints/util.go (RepackSubsets)
  */
@@ -11,7 +11,7 @@ interface Offer {
   readonly ready: boolean
 }
 
-/** Who offers a port; no port where a subset names none. */
+/** The addresses that serve a port. `port` is undefined for a subset without ports. */
 interface Offered {
   readonly port: Port | undefined
   readonly by: Map<string, Offer>

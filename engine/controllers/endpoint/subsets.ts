@@ -1,9 +1,8 @@
 /**
- * The old form of a Service's endpoints: addresses that share their ports stand together in a subset, the ready ones apart from the
- * others, everything sorted.
+ * Builds the subsets of an Endpoints object: sorted ready and not-ready addresses, grouped by their ports.
  *
  * Upstream: pkg/controller/endpoint/endpoints_controller.go, pkg/api/v1/endpoints/util.go
- * Left out: the order of several subsets, which upstream sorts by their hashes.
+ * Left out: upstream's order of subsets, which is by hash.
  */
 
 import type { View } from '../../client/controller.ts'
@@ -70,14 +69,14 @@ const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 
 const byAddress = (a: EndpointAddress, b: EndpointAddress): number =>
   compareText(a.ip, b.ip) || compareText(a.targetRef.uid, b.targetRef.uid)
 
-/** Ports stand in the order of their hashes, like those of slices, but printed as another type. */
+/** Ports are sorted by hash, as in EndpointSlices, but the hashed Go type differs. */
 const printed = ({ name = '', port, protocol, appProtocol }: Port): string =>
   `(v1.EndpointPort){Name:(string)${name} Port:(int32)${port} Protocol:(v1.Protocol)${protocol} ` +
   `AppProtocol:(*string)${appProtocol ?? '<nil>'}}`
 
 export const byPort = (a: Port, b: Port): number => (placeOf(printed(a)) < placeOf(printed(b)) ? -1 : 1)
 
-/** Ports as they are listed, and a text that is equal for equal ones. */
+/** Sorted ports, with a key that is equal for equal lists. */
 interface Ports {
   readonly list: readonly Port[]
   readonly id: string
@@ -90,7 +89,7 @@ const listed = remembered((ports: readonly EndpointPort[]): Ports => {
 
 const NO_PORTS: Ports = { list: [], id: '' }
 
-/** A Pod as it will be listed. */
+/** A Pod's entry in the Endpoints. */
 interface Listed {
   readonly address: EndpointAddress
   readonly ready: boolean
@@ -107,7 +106,7 @@ function listing(service: Service, pod: Pod): Listed | undefined {
   return { address, ready: everyone || isPodReady(pod), ports }
 }
 
-/** By the text of their ports. */
+/** Keyed by port list. */
 type Subsets = Map<string, Subset>
 
 const NOBODY: readonly EndpointAddress[] = []
@@ -134,7 +133,7 @@ const subsetWith = (members: readonly Listed[]): Subset =>
     members[0]!.ports.list,
   )
 
-/** Where an address stands in a sorted list, or would stand. */
+/** Binary search for the address or its insertion point. */
 function placeIn(list: readonly EndpointAddress[], address: EndpointAddress): number {
   let [low, high] = [0, list.length]
   while (low < high) {
@@ -153,7 +152,7 @@ function without(list: readonly EndpointAddress[], address: EndpointAddress): re
 const withOne = (list: readonly EndpointAddress[], address: EndpointAddress): readonly EndpointAddress[] =>
   list.toSpliced(placeIn(list, address), 0, address)
 
-/** One Pod's address is put into the list it belongs to, or taken out of it. */
+/** Inserts or removes one Pod's address. */
 function edit(subsets: Subsets, { ready, ports, address }: Listed, change: typeof withOne): void {
   const { addresses = NOBODY, notReadyAddresses = NOBODY } = subsets.get(ports.id) ?? {}
   const after = ready
@@ -175,11 +174,11 @@ function subsetsOfAll(service: Service, pods: readonly Pod[]): Subsets {
   return new Map([...byPorts].map(([id, members]) => [id, subsetWith(members)]))
 }
 
-/** What the Endpoints of a Service should hold, and what is known from the last look. */
+/** The desired subsets of a Service, maintained incrementally. */
 export interface Addressed {
   readonly service: Service
   readonly subsets: Subsets
-  /** Since the last look, and the times that had been seen then. */
+  /** Pod changes since the last sync. `times` holds the trigger times seen then. */
   changes: PodChange[]
   times: Sorted<string> | undefined
 }
@@ -207,6 +206,6 @@ export const subsetsIn = ({ subsets }: Addressed): readonly Subset[] =>
 const sizeOf = ({ addresses = NOBODY, notReadyAddresses = NOBODY }: Subset): number =>
   addresses.length + notReadyAddresses.length
 
-/** As many addresses as one object may hold; the same subsets when they hold no more. */
+/** Truncates to the capacity of an Endpoints object. Returns the same array if it fits. */
 export const truncated = (subsets: readonly Subset[]): readonly Subset[] =>
   subsets.reduce((sum, subset) => sum + sizeOf(subset), 0) <= CAPACITY ? subsets : truncate(subsets, CAPACITY)

@@ -1,5 +1,5 @@
 /**
- * Endpoints of more addresses than one object may hold: few Services have as many Pods.
+ * Truncates an Endpoints object that is over capacity.
  *
  * Upstream: pkg/controller/endpoint/endpoints_controller.go (truncateEndpoints)
  */
@@ -8,7 +8,7 @@ import type { Subset } from './subsets.ts'
 const cut = <T>(list: readonly T[] | undefined, most: number): readonly T[] | undefined =>
   list === undefined || most <= 0 ? undefined : list.slice(0, most)
 
-/** So many addresses, the ready ones first. */
+/** Keeps at most `limit` addresses, ready ones first. */
 export function truncate(subsets: readonly Subset[], most: number): readonly Subset[] {
   let left = most
   const ready = subsets.map(({ addresses }) => {

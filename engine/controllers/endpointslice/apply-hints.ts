@@ -8,7 +8,7 @@ import type { Division, Drafted } from './slices.ts'
 export interface Hinted {
   readonly division: Division
   readonly events: readonly HintEvent[]
-  /** Whether hints are given now; kept from look to look. */
+  /** Whether hints are enabled. Kept between syncs. */
   readonly enabled: boolean
 }
 
@@ -31,7 +31,7 @@ export function withHints<T extends Drafted | EndpointSlice>(slice: T, rehint: R
   return equalJson(endpoints, slice.endpoints ?? []) ? slice : { ...slice, endpoints }
 }
 
-/** New hints everywhere; an unchanged slice that has to change for it is updated too. */
+/** Recomputes all hints. An unchanged slice whose hints differ is updated too. */
 export function rehinted(division: Division, rehint: Rehint): Division {
   const stale = division.unchanged.filter((slice) => withHints(slice, rehint) !== slice)
   return {

@@ -1,4 +1,4 @@
-/** Endpoints are looked at where something has changed. Whoever looks at everything, each time, must say the same. */
+/** Checks that the incremental sync of both endpoint controllers matches a full sync. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Draft, KubeObject } from '../../api/object.ts'
@@ -71,7 +71,7 @@ const deeds = fc.oneof(
   },
 )
 
-/** Somebody writes into one of the slices. */
+/** Simulates an external write to one of the slices. */
 function tamper(store: Store, change: Partial<EndpointSlice> | undefined): Store {
   const slice = viewOf(store, at).list<EndpointSlice>(ENDPOINT_SLICES)[0]
   if (!slice) return store
@@ -115,7 +115,7 @@ function obey(store: Store, command: Command): Store {
 const memoryAfter = (memory: unknown, commands: readonly Command[]): unknown =>
   commands.reduce((kept, command) => (command.do === 'remember' ? command.value : kept), memory)
 
-/** It cannot tell what has changed. */
+/** A view without change tracking, which forces a full sync. */
 const forgetful = ({ version: _, parts: __, ...view }: View): View => view
 
 const CONTROLLERS: readonly Controller[] = [endpointSliceController, endpointsController]

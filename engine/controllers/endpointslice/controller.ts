@@ -1,6 +1,6 @@
 /**
- * Keeps, for each Service with a selector, the list of Pods behind it: who is ready, who is stopping, where each stands. Whoever routes
- * traffic or answers names reads these slices and nothing else.
+ * The EndpointSlice controller maintains the endpoints of each Service with a selector, including their conditions and
+ * topology. kube-proxy and cluster DNS read these slices.
  *
  * Upstream: pkg/controller/endpointslice/endpointslice_controller.go, staging/src/k8s.io/endpointslice/reconciler.go
  */
@@ -25,14 +25,14 @@ import { type Division, type Doubtful, type Drafted, divide, reuse, type Shuffle
 import { type PodChange, type SeenTimes, telling, triggerOf } from './trigger-time.ts'
 import { wantedOf } from './wanted.ts'
 
-/** What is kept of a Service from look to look. */
+/** Per-Service state kept between syncs. */
 interface Memory {
   readonly times: SeenTimes
   /** The address types that have hints. */
   readonly hinted: readonly string[]
 }
 
-/** Upstream takes endpoints out of a set, in whatever order they come. */
+/** Upstream pops endpoints from a set, in random order. */
 const shuffling =
   (view: View): Shuffle =>
   (endpoints) => {
@@ -49,7 +49,7 @@ function withTriggerTime(slice: Drafted, time: string | undefined): Drafted {
   return { ...slice, metadata }
 }
 
-/** Puts into `commands` what writes the slices, and into `written` what they will be. */
+/** Appends the write requests to `commands`, and the resulting slices to `written`. */
 function write(
   service: Service,
   division: Division,
@@ -93,7 +93,7 @@ function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
     .filter((slice) => slice.metadata.labels?.[MANAGED_BY] === MANAGER && !isDeleting(slice))
 }
 
-/** What there is to look at: all Pods, or those that changed while all others are known to stand as they should. */
+/** The Pods to process: all of them, or only those that changed since the last sync. */
 interface Concerned {
   readonly pods: readonly Pod[]
   readonly doubtful: Doubtful
@@ -155,11 +155,9 @@ function bringUpToDate(
   return commands
 }
 
-// ---- when to look ----
-
 const NO_KEYS: readonly Key[] = []
 
-/** Whether a kubelet has spoken of the Pod: from then on it has a time that a slice could tell. */
+/** Whether the kubelet has reported a Ready condition, which provides the trigger time. */
 const isTold = (pod: Pod | undefined): boolean => pod !== undefined && conditionOf(pod, 'Ready') !== undefined
 
 export function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
@@ -173,7 +171,7 @@ export function keysOfPod({ before, after }: Change, view: View): readonly Key[]
 
 const isEndpoint = (pod: KubeObject | undefined): boolean => pod !== undefined && belongs(pod as Pod, true)
 
-/** Where there is no endpoint there is nothing to write; only the time is worth a look. */
+/** A change to a Pod without an endpoint affects only the trigger time, so its sync can be deferred. */
 export const canWait = ({ resource, before, after }: Change): boolean =>
   resource === 'pods' && !isEndpoint(before) && !isEndpoint(after)
 
@@ -184,14 +182,14 @@ function keysOfSlice({ before, after }: Change): readonly Key[] {
   return service && labels[MANAGED_BY] === MANAGER ? [keyFor(namespace, service)] : []
 }
 
-/** A node comes, goes or moves: only its own Pods' Services care. */
+/** A node change enqueues only the Services of the Pods on that node. */
 function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] {
   if (before && after && before.metadata.labels === after.metadata.labels) return []
   const keys = view.by<Pod>('pods', 'node', key).flatMap((pod) => servicesOfPod(view, pod))
   return [...new Set(keys)]
 }
 
-/** What may change the endpoint of a Pod, or who selects it. */
+/** The Pod changes that can affect its endpoint or its Services. */
 export const ENDPOINT = EXISTENCE | LABELS | ENDING | SPEC | PHASE | READINESS | TOLD | ADDRESSES
 
 export const endpointSliceController: Controller = {

@@ -1,6 +1,5 @@
 /**
- * From a Pod to the endpoint that stands for it: whether it belongs in a slice at all, under which address and ports, and whether it
- * takes traffic.
+ * Converts a Pod to an endpoint: whether it is included, and its addresses, ports and conditions.
  *
  * Upstream: staging/src/k8s.io/endpointslice/utils.go, staging/src/k8s.io/endpointslice/util/controller_utils.go
  */
@@ -10,15 +9,15 @@ import { forgetful } from '../../std/remembered.ts'
 import type { Endpoint, EndpointPort, Service, ServicePort } from './endpointslice.ts'
 import { inOrder } from './port-order.ts'
 
-/** All addresses as one text. Most have one, which is not stored as a list. */
+/** The Pod's IPs as one string. A single IP is stored without `podIPs`. */
 const addressText = ({ status }: Pod): string =>
   status?.podIPs ? status.podIPs.map(({ ip }) => ip).join() : (status?.podIP ?? '')
 
-/** Pods that are stopping stay in, marked, until they have stopped. */
+/** Terminating Pods can stay in the endpoints until they reach a terminal phase. */
 export const belongs = (pod: Pod, withTerminating: boolean): boolean =>
   addressText(pod) !== '' && !isPodTerminal(pod) && (withTerminating || pod.metadata.deletionTimestamp === undefined)
 
-/** Whether what became of a Pod can be seen in its endpoint. */
+/** Whether the Pod update affects its endpoint. */
 export function changesEndpoint(before: Pod, after: Pod): boolean {
   const was = belongs(before, true)
   if (was !== belongs(after, true)) return true
@@ -39,7 +38,7 @@ const NO_ADDRESSES: readonly string[] = []
 export function addressesOf({ status }: Pod, addressType: string): readonly string[] {
   const isWanted = (address: string): boolean => isV6(address) === (addressType === 'IPv6')
   if (!status?.podIPs) return status?.podIP && isWanted(status.podIP) ? [status.podIP] : NO_ADDRESSES
-  // A list that was filtered has room to spare; its copy has none.
+  // Copying drops the spare capacity that `filter` allocates.
   const addresses = status.podIPs.map(({ ip }) => ip).filter(isWanted)
   return addresses.slice()
 }
@@ -51,7 +50,7 @@ export const hostnameOf = ({ spec, metadata }: Pod, service: Service): string | 
 
 type Conditions = Endpoint['conditions']
 
-/** Every combination once, by its bits: thousands of endpoints share them. */
+/** All eight combinations, shared by all endpoints. */
 const CONDITIONS: readonly Conditions[] = Array.from({ length: 8 }, (_, bits) => ({
   ready: (bits & 4) > 0,
   serving: (bits & 2) > 0,
@@ -61,16 +60,15 @@ const CONDITIONS: readonly Conditions[] = Array.from({ length: 8 }, (_, bits) =>
 const conditionsOf = (ready: boolean, serving: boolean, terminating: boolean): Conditions =>
   CONDITIONS[(ready ? 4 : 0) + (serving ? 2 : 0) + (terminating ? 1 : 0)]!
 
-/** While it is being made. */
 export type Writable<T> = { -readonly [Field in keyof T]: T[Field] }
 
 type Reference = NonNullable<Endpoint['targetRef']>
 
-/** The latest, by uid. */
+/** Recently built references, by uid. */
 const references = new Map<string, Reference>()
 const MOST_REFERENCES = 4_000
 
-/** One object for the slices and the Endpoints of a Service, which are written soon after each other. */
+/** Shares one reference object between a Service's EndpointSlices and Endpoints. */
 export function referenceTo({ namespace, name, uid }: Pod['metadata']): Reference {
   const known = references.get(uid)
   if (known?.name === name && known.namespace === namespace) return known
@@ -106,7 +104,7 @@ const servingContainers = ({ spec }: Pod): readonly PodContainer[] => [
   ...(spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always'),
 ]
 
-/** The number behind a port of the Service; undefined when no container has a port of that name. */
+/** Resolves a Service port's `targetPort`. Undefined if no container has a port of that name. */
 export function targetPortOf(pod: Pod, { targetPort, port, protocol = 'TCP' }: ServicePort): number | undefined {
   if (typeof targetPort === 'number') return targetPort
   if (!targetPort) return port
@@ -120,7 +118,7 @@ const numbered = forgetful<Service['spec'], readonly EndpointPort[]>()
 
 const isNumbered = ({ targetPort }: ServicePort): boolean => typeof targetPort !== 'string'
 
-/** Ports that are named by number are the same for every Pod. */
+/** If all target ports are numeric, the result is the same for every Pod and is cached. */
 export function portsOf(service: Service, pod: Pod): readonly EndpointPort[] {
   const known = numbered.get(service.spec)
   if (known) return known

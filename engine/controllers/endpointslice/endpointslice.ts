@@ -1,5 +1,5 @@
 /**
- * An EndpointSlice and the Service it is made for, as the controller reads and writes them.
+ * The EndpointSlice and Service fields that the controller reads and writes.
  *
  * Upstream: staging/src/k8s.io/api/discovery/v1/types.go, staging/src/k8s.io/api/core/v1/types.go
  */
@@ -65,5 +65,5 @@ export const HEADLESS = 'service.kubernetes.io/headless'
 export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time'
 export const MANAGER = 'endpointslice-controller.k8s.io'
 
-/** Without an address of its own: DNS answers with those of the Pods. */
+/** A headless Service has no cluster IP. DNS returns the Pod IPs instead. */
 export const isHeadless = ({ spec }: Service): boolean => !spec.clusterIP || spec.clusterIP === 'None'

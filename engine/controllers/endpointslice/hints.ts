@@ -1,10 +1,9 @@
 /**
- * Hints say which zone or node an endpoint is meant for. With `trafficDistribution` each endpoint is meant for where it stands; with the
- * older annotation endpoints are lent to other zones in proportion to their CPUs, or nobody gets a hint and an Event says
- * why.
+ * Topology hints. With `trafficDistribution`, each endpoint is hinted for its own zone or node. With the older
+ * topology-mode annotation, endpoints are allocated to zones in proportion to CPU, or hints are disabled with an Event.
  *
  * Upstream: staging/src/k8s.io/endpointslice/{topologycache,trafficdist}
- * Left out: hints are not taken away from a Service because the CPUs of the zones have changed, until its endpoints change.
+ * Left out: removing a Service's hints when the zones' CPU changes. That happens only at its next endpoint change.
  */
 
 import type { View } from '../../client/controller.ts'
@@ -18,7 +17,7 @@ const CLOSE: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'Pr
 const MODE = 'service.kubernetes.io/topology-mode'
 const OLD_MODE = 'service.kubernetes.io/topology-aware-hints'
 
-/** Whether the annotation asks for hints. */
+/** Whether the annotation enables Topology Aware Routing. */
 function isAutomatic({ metadata }: Service): boolean {
   const mode = metadata.annotations?.[OLD_MODE] ?? metadata.annotations?.[MODE]
   return mode === 'Auto' || mode === 'auto'
@@ -26,7 +25,7 @@ function isAutomatic({ metadata }: Service): boolean {
 
 const NO_EVENTS: readonly HintEvent[] = []
 
-/** Each ready endpoint is meant for its own zone, and for its own node where that is asked for. */
+/** Hints each ready endpoint for its own zone, and optionally its own node. */
 const staying =
   (perNode: boolean): Rehint =>
   (endpoint) => {
@@ -39,7 +38,7 @@ const staying =
     }
   }
 
-/** The division with the hints that the Service asks for. `isTidy`: no slice has hints which it does not ask for. */
+/** Applies the Service's hint policy. `isClean` means that no slice has stale hints. */
 export function hint(
   division: Division,
   service: Service,

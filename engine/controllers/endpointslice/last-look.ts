@@ -1,6 +1,6 @@
 /**
- * What is known from the last look at a Service: its slices were left with what they should hold, so that only Pods which have changed since
- * then need a look. Nobody can see this memory: without it every Pod is looked at, and the answer is the same.
+ * Caches the result of a Service's last sync, so that the next one processes only the Pods that changed. Without the
+ * cache all Pods are processed, with the same result.
  */
 import { following } from '../../client/following.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
@@ -12,12 +12,12 @@ import type { PodChange } from './trigger-time.ts'
 import { placesIn } from './wanted.ts'
 
 export interface LastLook {
-  /** The Service as it was; undefined when nothing is known. */
+  /** The Service at the last sync. Undefined if the cache is invalid. */
   service: Service | undefined
-  /** Slices that were right, and those that were to be written. */
+  /** The slices that were left unchanged. `written` holds the others. */
   unchanged: readonly EndpointSlice[]
   written: readonly Drafted[]
-  /** The times of Pods that had been seen. */
+  /** The Pod trigger times at the last sync. */
   times: Sorted<string> | undefined
   changes: PodChange[]
 }
@@ -51,7 +51,7 @@ const areAsLeft = ({ unchanged, written }: LastLook, slices: readonly EndpointSl
   unchanged.every((slice) => slices.includes(slice)) &&
   written.every((draft) => slices.some((slice) => isWritten(draft, slice)))
 
-/** The Pods that changed since all was right; undefined when it is not known that it was. */
+/** The Pod changes since the last sync, or undefined if a full sync is needed. */
 export const changesSince = (
   last: LastLook,
   service: Service,
@@ -60,7 +60,7 @@ export const changesSince = (
 ): readonly PodChange[] | undefined =>
   last.service === service && last.times === times && areAsLeft(last, slices) ? last.changes : undefined
 
-/** Nothing is known when there is no Service to speak of. */
+/** An undefined `service` invalidates the cache. */
 export function leave(
   last: LastLook,
   service: Service | undefined,

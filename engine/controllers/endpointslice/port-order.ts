@@ -1,6 +1,5 @@
 /**
- * The order of the ports in a slice. Upstream sorts them by the hash of each as Go prints it, which is no order that anyone would guess;
- * it is kept because it shows.
+ * Sorts a slice's ports as upstream does, by the hash of their Go dump. The order is arbitrary, but visible to users.
  *
  * Upstream: staging/src/k8s.io/endpointslice/util/controller_utils.go (portsInOrder)
  */
@@ -10,7 +9,7 @@ const OFFSET = 0x6c62272e07bb014262b821756295c58dn
 const PRIME = 0x0000000001000000000000000000013bn
 const MASK = (1n << 128n) - 1n
 
-/** FNV-1a in 128 bits. Names of ports are plain ASCII. */
+/** 128-bit FNV-1a. Port names are ASCII. */
 function hash(text: string): bigint {
   let sum = OFFSET
   for (let i = 0; i < text.length; i++) sum = ((sum ^ BigInt(text.charCodeAt(i))) * PRIME) & MASK
@@ -25,7 +24,7 @@ const printed = ({ name, protocol, port, appProtocol }: EndpointPort): string =>
 
 const known = new Map<string, bigint>()
 
-/** The place of something among its like, from how Go prints it. */
+/** The memoized hash of a Go dump, used as a sort key. */
 export function placeOf(text: string): bigint {
   let place = known.get(text)
   if (place === undefined) {

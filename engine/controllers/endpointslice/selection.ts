@@ -18,7 +18,7 @@ function selects(selector: Labels, labels: Labels | undefined): boolean {
 export const selectsPod = ({ spec }: Service, { metadata }: KubeObject): boolean =>
   selects(spec.selector ?? {}, metadata.labels)
 
-/** A Service's Pods are found by the first label that it selects. */
+/** The index lookup for a Service's Pods uses the first label of its selector. */
 export function podsFoundBy({ metadata, spec }: Service): readonly [IndexName, string] {
   const [name, value] = Object.entries(spec.selector ?? {})[0] ?? []
   return ['label', `${metadata.namespace ?? ''}/${name}=${value}`]
@@ -33,7 +33,7 @@ interface Selecting {
   readonly keys: readonly Key[]
 }
 
-/** Who selects these labels, for as long as no Service changes. */
+/** Caches the Services that select a label set, until any Service changes. */
 const selecting = forgetful<Labels, Selecting>()
 
 const NO_LABELS: Labels = {}
@@ -48,7 +48,6 @@ export function servicesOfPod(view: View, { metadata }: KubeObject): readonly Ke
   return keys
 }
 
-/** Looked up by each label. */
 function servicesSelecting(view: View, namespace: string, labels: Labels): readonly Key[] {
   const keys: Key[] = []
   for (const name in labels)

@@ -30,7 +30,7 @@ const asTheyAre = (endpoints: Map<string, Endpoint>): Map<string, Endpoint> => e
 const inNameOrder = (endpoints: Map<string, Endpoint>): Map<string, Endpoint> =>
   new Map([...endpoints].sort(([a], [b]) => (a < b ? -1 : 1)))
 
-/** The slices after a division was carried out. */
+/** Reconciles the slices and applies the changes. */
 function carriedOut(
   slices: readonly EndpointSlice[],
   numbers: readonly number[],

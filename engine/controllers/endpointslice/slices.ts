@@ -1,6 +1,7 @@
 /**
- * Divides the endpoints of a Service among slices of at most a hundred so that as few slices as possible change: what stands in a slice
- * stays there, slices that change anyway are filled up, then a slice that has just enough room, and only then a new one.
+ * Distributes a Service's endpoints over slices of at most 100, changing as few slices as possible. Existing endpoints
+ * stay where they are. New ones go to slices that change anyway, then to the fullest slice with enough space, then to
+ * new slices.
  *
  * Upstream: staging/src/k8s.io/endpointslice/reconciler.go
  */
@@ -22,7 +23,7 @@ import {
 
 export const MOST_ENDPOINTS = 100
 
-/** A slice before the server has named it. */
+/** A slice that may not have a name yet. */
 export type Drafted = Omit<EndpointSlice, 'metadata'> & {
   readonly metadata: Partial<EndpointSlice['metadata']>
 }
@@ -33,7 +34,7 @@ const NOTHING: List = []
 
 const listOf = ({ endpoints }: EndpointSlice): List => endpoints ?? NOTHING
 
-/** What is to become of the slices of one address type. */
+/** The planned changes to the slices of one address type. */
 export interface Division {
   readonly create: readonly Drafted[]
   readonly update: readonly Drafted[]
@@ -41,7 +42,7 @@ export interface Division {
   readonly unchanged: readonly EndpointSlice[]
 }
 
-/** Endpoints that share their ports, by the names of their Pods. */
+/** Endpoints with the same ports, by Pod name. */
 export interface PortGroup {
   readonly ports: readonly EndpointPort[]
   readonly endpoints: Map<string, Endpoint>
@@ -58,7 +59,7 @@ export const portsId = (ports: readonly EndpointPort[] | null): string => (ports
 
 const RESERVED: ReadonlySet<string> = new Set([SERVICE_NAME, MANAGED_BY, HEADLESS])
 
-/** The Service's own labels and those by which slices are found. */
+/** The Service's labels, plus the reserved slice labels. */
 export const labelsFor = remembered((service: Service): Readonly<Record<string, string>> => {
   const own = Object.entries(service.metadata.labels ?? {}).filter(([name]) => !RESERVED.has(name))
   return {
@@ -85,28 +86,26 @@ export const newSlice = (service: Service, addressType: string, ports: readonly 
 
 const isOwned = (slice: EndpointSlice, service: Service): boolean => controllerOf(slice)?.uid === service.metadata.uid
 
-// ---- who stays where he stands ----
-
 const podOf = ({ targetRef }: Endpoint): string => targetRef?.name ?? ''
 
 const withoutHints = ({ hints: _, ...endpoint }: Endpoint): Endpoint => endpoint
 
-/** Whether they are one endpoint at two times, and not two of the same Pod. */
+/** Whether both are versions of the same endpoint. */
 const isSame = (a: Endpoint, b: Endpoint): boolean =>
   equalJson(a.addresses, b.addresses) &&
   (a.hostname ?? '') === (b.hostname ?? '') &&
   a.targetRef?.namespace === b.targetRef?.namespace
 
-/** What becomes of an endpoint in its place; undefined when it has to leave it. */
+/** The updated endpoint, or undefined if it must be removed from its slice. */
 function successorOf(old: Endpoint, wanted: Endpoint | undefined): Endpoint | undefined {
   if (!wanted || !isSame(wanted, old)) return undefined
   return equalJson(withoutHints(wanted), withoutHints(old)) ? old : wanted
 }
 
-/** Pods whose endpoints may not stand as they should; undefined when it may be any. */
+/** The Pods whose endpoints may have changed. Undefined means all Pods. */
 export type Doubtful = ReadonlySet<string> | undefined
 
-/** What stays in a slice; it is taken from what is left to be placed. Of two in one place the first stays. */
+/** Returns the endpoints that stay in a slice, and removes them from `remaining`. Of duplicates, the first stays. */
 function staying(list: List, left: Map<string, Endpoint>, doubtful: Doubtful): List {
   if (doubtful && (doubtful.size === 0 || !list.some((old) => doubtful.has(podOf(old))))) return list
   const stay: Endpoint[] = []
@@ -122,9 +121,7 @@ function staying(list: List, left: Map<string, Endpoint>, doubtful: Doubtful): L
   return isStale ? stay : list
 }
 
-// ---- where the others go ----
-
-/** A slice while it is being filled. */
+/** A slice under construction: `stay` holds existing endpoints, and `come` added ones. */
 interface Filling {
   readonly slice: Drafted
   readonly stay: List
@@ -141,7 +138,7 @@ function fill(filling: Filling, wanted: Map<string, Endpoint>): void {
   }
 }
 
-/** Of the slices with room for so many more, the fullest. */
+/** The fullest slice that has space for `count` more endpoints. */
 function fullestWithRoom(slices: readonly EndpointSlice[], count: number): EndpointSlice | undefined {
   let best: EndpointSlice | undefined
   for (const slice of slices) {
@@ -151,7 +148,6 @@ function fullestWithRoom(slices: readonly EndpointSlice[], count: number): Endpo
   return best
 }
 
-/** The slice in the form in which it will be written. */
 function drafted({ slice, stay, come }: Filling, service: Service): Drafted {
   const labels = labelsFor(service)
   const endpoints = stay.toSpliced(stay.length, 0, ...come)
@@ -159,10 +155,10 @@ function drafted({ slice, stay, come }: Filling, service: Service): Drafted {
   return { ...slice, metadata: { ...slice.metadata, labels }, endpoints }
 }
 
-/** The order in which new endpoints are taken. */
+/** Determines the order in which new endpoints are placed. */
 export type Shuffle = (endpoints: Map<string, Endpoint>) => Map<string, Endpoint>
 
-/** What all the slices of a Service have in common while they are divided. */
+/** The mutable state of one reconcile. */
 interface Dividing {
   readonly service: Service
   readonly addressType: string
@@ -174,7 +170,7 @@ interface Dividing {
   readonly unchanged: EndpointSlice[]
 }
 
-/** Slices that change anyway are filled up first, then one that has just enough room, then new ones. */
+/** Fills slices that change anyway, then the fullest one that fits, then new ones. */
 function place(
   { service, addressType, create }: Dividing,
   { ports }: PortGroup,
@@ -195,7 +191,7 @@ function place(
   }
 }
 
-/** Divides the endpoints that share their ports among the slices that have these ports. */
+/** Reconciles the endpoints and slices that share one set of ports. */
 function divideGroup(dividing: Dividing, slices: readonly EndpointSlice[], group: PortGroup): void {
   const { service, update, remove, unchanged, shuffled, doubtful } = dividing
   const untouched: EndpointSlice[] = []
@@ -215,18 +211,18 @@ function divideGroup(dividing: Dividing, slices: readonly EndpointSlice[], group
 const isPlaceholder = (slice: EndpointSlice, service: Service): boolean =>
   listOf(slice).length === 0 && (slice.ports?.length ?? 0) === 0 && equalJson(slice.metadata.labels, labelsFor(service))
 
-/** A Service without endpoints has an empty slice, which says that the controller has looked. */
+/** A Service without endpoints gets an empty placeholder slice. */
 function leavePlaceholder({ service, addressType, create, remove, unchanged }: Dividing): void {
   if (remove.length === 1 && isPlaceholder(remove[0]!, service)) unchanged.push(remove.pop()!)
   else create.push(newSlice(service, addressType, []))
 }
 
-/** Slices without a group lose their endpoints, and so go. */
+/** An empty group, which causes its slices to be deleted. */
 const nobody = ({ ports }: EndpointSlice): PortGroup => ({ ports: ports ?? [], endpoints: new Map() })
 
 /**
- * What is to become of the slices of one address type so that they hold these groups of endpoints. Where it is known which Pods are
- * `doubtful`, the slices and all others in them are as they should be, and the groups hold only what is wanted for Pods that changed.
+ * Plans the changes that make the slices of one address type hold these endpoints. If `dirtyPods` is given, the groups
+ * contain only the changed Pods, and all other endpoints are assumed to be correct.
  */
 export function divide(
   service: Service,
@@ -267,7 +263,7 @@ export function divide(
   return { create, update, remove, unchanged }
 }
 
-/** A slice that is to go takes the contents of one that is to be made. */
+/** Turns a deletion and a creation into one update. */
 export function reuse(division: Division, service: Service): Division {
   if (division.remove.length === 0) return division
   const create = [...division.create]

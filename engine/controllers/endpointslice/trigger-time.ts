@@ -1,6 +1,6 @@
 /**
- * Every slice says when the change that it tells of happened: the time at which a Pod became ready or stopped being so, or at which
- * the Service was made. Who programs the network measures its own delay from it. Only changes since the last look count.
+ * Computes the last-change-trigger-time annotation: the earliest Pod readiness change or Service creation since the
+ * last sync. kube-proxy uses it to measure network programming latency.
  *
  * Upstream: staging/src/k8s.io/endpointslice/util/trigger_time_tracker.go
  */
@@ -9,14 +9,14 @@ import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, sortedKeys } from '../../std/sorted.ts'
 import { type Service, TRIGGER_TIME } from './endpointslice.ts'
 
-/** What was seen at the last look: when the Service was made, and when the readiness of each Pod last changed. */
+/** The Service's creation time and each Pod's readiness transition time, as of the last sync. */
 export interface SeenTimes {
   readonly service: string
   readonly pods: Sorted<string>
 }
 
 export interface Trigger {
-  /** The earliest change since then; undefined when nothing changed. */
+  /** The earliest change since the last sync. Undefined if nothing changed. */
   readonly time: string | undefined
   readonly seen: SeenTimes
 }
@@ -59,7 +59,7 @@ function allTimes(seen: Sorted<string>, pods: readonly Pod[]): Told[] {
 
 const earlier = (a: Time, b: string): string => (a === undefined || b < a ? b : a)
 
-/** `changes` are those since the last look; where they are not known, `pods` tells all Pods of the Service. */
+/** Uses `changes` since the last sync if they are known, and otherwise all `pods` of the Service. */
 export function triggerOf(
   service: Service,
   seen: SeenTimes | undefined,
@@ -80,7 +80,7 @@ export function triggerOf(
 
 type Annotations = Readonly<Record<string, string>> | undefined
 
-/** Annotations that tell this time, or none: the very same ones if they do already, as when many Pods become ready within a second. */
+/** Sets or removes the annotation. Returns the same object if it is unchanged. */
 export function telling(annotations: Annotations, time: string | undefined): Annotations {
   if (annotations?.[TRIGGER_TIME] === time) return annotations
   if (time !== undefined) return { ...annotations, [TRIGGER_TIME]: time }

@@ -1,6 +1,4 @@
-/**
- * The endpoints that the slices of a Service should hold: one for each of its Pods that has an address, by the ports that they share.
- */
+/** Computes a Service's desired endpoints: one per Pod with an IP address, grouped by ports. */
 
 import type { View } from '../../client/controller.ts'
 import { type Places, placesOf } from '../../kinds/core/node/places.ts'
@@ -13,11 +11,11 @@ import { type PortGroup, portsId } from './slices.ts'
 export interface Wanted {
   /** By address type, then by ports. */
   readonly groups: ReadonlyMap<string, Map<string, PortGroup>>
-  /** Pods whose node is not there. */
+  /** Pods whose Node does not exist. */
   readonly lost: Pod[]
 }
 
-/** A view that keeps no versions lists its nodes. */
+/** Falls back to listing the nodes if the view has no collection versions. */
 export const placesIn = (view: View): Places =>
   placesOf(view.version?.('nodes') ?? sortedFrom(view.list('nodes').map((node) => [node.metadata.name, node])))
 

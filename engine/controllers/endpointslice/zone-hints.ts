@@ -1,5 +1,5 @@
 /**
- * Hints in proportion to the CPUs of each zone, for Services that leave it to the controller (`topology-mode: Auto`).
+ * Topology Aware Routing (`topology-mode: Auto`): allocates zone hints in proportion to each zone's allocatable CPU.
  *
  * Upstream: staging/src/k8s.io/endpointslice/topologycache
  */
@@ -31,7 +31,7 @@ const takesPart = ({ metadata, status }: Node): boolean =>
 
 const milliCpus = (cpu: string): number => (cpu.endsWith('m') ? Number(cpu.slice(0, -1)) : Number(cpu) * 1000)
 
-/** The share of each zone of all CPUs; undefined when a node does not tell its zone or its CPUs. */
+/** Each zone's share of the CPU. Undefined if a node has no zone or no allocatable CPU. */
 function zoneShares(view: View): ReadonlyMap<string, number> | undefined {
   const cpus = new Map<string, number>()
   let total = 0
@@ -46,7 +46,7 @@ function zoneShares(view: View): ReadonlyMap<string, number> | undefined {
   return new Map([...cpus].map(([zone, cpu]) => [zone, cpu / total]))
 }
 
-/** A zone may have a fifth less than its share before it counts as overloaded. */
+/** The overload threshold. */
 const OVERLOAD = 0.2
 
 interface Allocation {
@@ -76,7 +76,7 @@ type Counts = Map<string, number>
 
 const count = (counts: Counts, zone: string, by: number): void => void counts.set(zone, (counts.get(zone) ?? 0) + by)
 
-/** Whether a slice may keep the hints it has. What it has is added to `hinted` if so. */
+/** Whether a slice can keep its hints. If so, they are added to `hinted`. */
 function keepsHints(slice: EndpointSlice, hinted: Counts, allocations: Allocations, spare: number): boolean {
   const own: Counts = new Map()
   for (const { hints } of (slice.endpoints ?? []).filter(isReady)) {
@@ -97,7 +97,7 @@ function greatest(zones: Counts): readonly [string, number] {
   return most
 }
 
-/** How many endpoints each zone lends and borrows. */
+/** How many endpoints each zone gives and receives. */
 function loans(allocations: Allocations, hinted: Counts): { readonly lend: Counts; readonly borrow: Counts } {
   const over: Counts = new Map()
   const under: Counts = new Map()
@@ -119,7 +119,7 @@ function loans(allocations: Allocations, hinted: Counts): { readonly lend: Count
   }
 }
 
-/** Own zones first, then the loans, in the order of the endpoints. */
+/** Hints each endpoint for its own zone, unless that zone still has endpoints to give. */
 function lending(lend: Counts, borrow: Counts): Rehint {
   return (endpoint) => {
     if (!isReady(endpoint) || !endpoint.zone) return undefined

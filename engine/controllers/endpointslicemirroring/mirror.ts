@@ -1,5 +1,5 @@
 /**
- * The slices that mirror Endpoints written by hand: one for each subset and family of addresses.
+ * Builds the EndpointSlices that mirror a custom Endpoints object: one per subset and address family.
  *
  * Upstream: pkg/controller/endpointslicemirroring/reconciler.go
  */
@@ -25,10 +25,10 @@ export const MIRROR = 'endpointslicemirroring-controller.k8s.io'
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/** What was once elected in Endpoints says who leads, not where anything is. */
+/** Endpoints that serve as leader election locks are not mirrored. */
 const ELECTION = 'control-plane.alpha.kubernetes.io/leader'
 
-/** Of one subset no more addresses are mirrored. */
+/** The maximum number of addresses mirrored per subset. */
 const MOST_ADDRESSES = 1000
 
 const endpointFrom =
@@ -53,7 +53,7 @@ function metadataFor(endpoints: Endpoints): Drafted['metadata'] {
   }
 }
 
-/** Upstream takes endpoints out of a set, in whatever order they come. */
+/** Upstream pops endpoints from a set, in random order. */
 const shuffled = (view: View, endpoints: readonly Endpoint[]): readonly Endpoint[] =>
   endpoints
     .map((one) => [view.draw('endpoint', one.targetRef?.uid ?? one.addresses[0]!), one] as const)
@@ -91,7 +91,7 @@ function tooMany(endpoints: Endpoints, subsets: readonly Subset[]): readonly Com
 const idOf = ({ addresses, hostname = '', targetRef }: Endpoint): string =>
   `${addresses[0]} ${hostname} ${targetRef?.namespace ?? ''}/${targetRef?.name ?? ''}`
 
-/** Whether a slice says what is wanted, in whatever order. */
+/** Compares a slice with the desired one, ignoring endpoint order. */
 function isRight(slice: EndpointSlice, wanted: Drafted): boolean {
   const { labels, annotations = {} } = wanted.metadata
   const { labels: ownLabels, annotations: ownAnnotations = {} } = slice.metadata
@@ -108,7 +108,7 @@ function isRight(slice: EndpointSlice, wanted: Drafted): boolean {
 const isAlike = (a: Drafted, b: Drafted): boolean =>
   a.addressType === b.addressType && portsId(a.ports) === portsId(b.ports)
 
-/** A slice written anew, whatever it was. One that was to go, and has other ports now, is still called like a new one. */
+/** Replaces a slice. One that is reused for different ports keeps the `generateName` of a new slice, as upstream. */
 function overwrite(slice: EndpointSlice, wanted: Drafted): Command {
   const { name, namespace = '' } = slice.metadata
   const { generateName, ...metadata } = wanted.metadata
@@ -119,7 +119,9 @@ function overwrite(slice: EndpointSlice, wanted: Drafted): Command {
 
 type Slices = readonly EndpointSlice[]
 
-/** Which slice is written over for each that is wanted: one with the same ports, or one that would have to go. */
+/**
+ * Pairs each desired slice with an existing one: preferably with the same ports, otherwise one that would be deleted.
+ */
 function place(wanted: readonly Drafted[], slices: Slices): readonly [ReadonlyMap<Drafted, EndpointSlice>, Slices] {
   const left = [...slices]
   const places = new Map<Drafted, EndpointSlice>()

@@ -23,7 +23,7 @@ const NOT_MIRRORED = 'endpointslice.kubernetes.io/skip-mirror'
 
 const selectorOf = (service: KubeObject | undefined) => (service as Service | undefined)?.spec.selector
 
-/** Undefined when the Service has Endpoints of its own making, or none. */
+/** The Endpoints to mirror. Undefined if the Service has a selector or mirroring is skipped. */
 function handwritten(view: View, key: Key): Endpoints | undefined {
   const service = view.get('services', key)
   const endpoints = service && !selectorOf(service) ? view.get<Endpoints>('endpoints', key) : undefined
@@ -38,11 +38,11 @@ function reconcile(view: View, key: Key): readonly Command[] {
   return endpoints || mirrors.length > 0 ? mirror(view, endpoints, mirrors) : []
 }
 
-/** Those of a Service that selects its Pods change often, and are none of its business. */
+/** Ignores the Endpoints of Services with a selector, which change often. */
 const keysOfEndpoints = ({ key }: Change, view: View): readonly Key[] =>
   selectorOf(view.get('services', key)) ? NO_KEYS : [key]
 
-/** Only a Service that selects nothing, or has just begun to select, concerns anybody here. */
+/** Ignores a Service that has a selector both before and after the change. */
 const keysOfService = ({ key, before, after }: Change): readonly Key[] =>
   selectorOf(before ?? after) && selectorOf(after ?? before) ? NO_KEYS : [key]
 

@@ -1,5 +1,6 @@
 /**
- * Says of each FlowSchema whether the priority level is there to which it leads. The API server does it itself.
+ * Sets the Dangling condition of each FlowSchema, depending on whether its PriorityLevelConfiguration exists. It runs
+ * in the API server.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go (syncOne)
  */
@@ -12,7 +13,7 @@ import { asking } from '../ask.ts'
 const SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io'
 const LEVELS = 'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io'
 
-/** Every cluster has these from its start, whether or not somebody has looked at them. */
+/** The default priority levels, which count as existing even before they are stored. */
 const FIRST_LEVELS: readonly string[] = [
   'catch-all',
   'exempt',

@@ -1,6 +1,6 @@
 /**
- * Deletes what nobody owns any more. Whoever deletes an owner says what becomes of what it owns: it goes afterwards (background), first
- * (foreground), or stays and forgets its owner (orphan). It works for every kind alike, because owners stand in the metadata.
+ * The garbage collector deletes objects whose owners are gone, and implements background, foreground and orphan
+ * cascading deletion. It handles every kind, using `ownerReferences`.
  *
  * Upstream: pkg/controller/garbagecollector
  */
@@ -35,13 +35,13 @@ const COLLECTED: readonly ResourceName[] = [
   ),
 ]
 
-/** An object of any kind in one key: `configmaps demo/a`. */
+/** A queue key for an object of any kind: `configmaps demo/a`. */
 const idOf = (resource: ResourceName, key: Key): Key => `${resource} ${key}`
 
 const hasFinalizer = ({ metadata }: KubeObject, finalizer: string): boolean =>
   metadata.finalizers?.includes(finalizer) ?? false
 
-/** Told to go once everything that blocks it is gone. */
+/** Whether the object is in foreground deletion. */
 export const waitsForDependents = (object: KubeObject): boolean =>
   isDeleting(object) && hasFinalizer(object, FOREGROUND)
 
@@ -69,8 +69,8 @@ interface Place {
 }
 
 /**
- * Where the owner must be: in no namespace, or in that of what it owns. Undefined for a kind that is not served, and for one that lives
- * in namespaces where what it owns does not.
+ * Locates the owner, cluster-scoped or in the dependent's namespace. Undefined if its kind is not served, or if it is
+ * namespaced and the dependent is not.
  */
 function placeOf(view: View, owner: OwnerReference, namespace: string | undefined): Place | undefined {
   const served = kindOfOwner(view, owner)
@@ -99,9 +99,7 @@ const hasDependents = (view: View, uid: string): boolean => !dependentsOf(view, 
 const blocks = ({ metadata }: KubeObject, uid: string): boolean =>
   metadata.ownerReferences?.some((owner) => owner.uid === uid && owner.blockOwnerDeletion) ?? false
 
-// ---- what to do about one object ----
-
-/** The version makes sure that nobody has put another finalizer there meanwhile. */
+/** The resourceVersion guards against concurrent finalizer changes. */
 function removeFinalizer(resource: ResourceName, object: KubeObject, finalizer: string): Command {
   const left = (object.metadata.finalizers ?? []).filter((one) => one !== finalizer)
   const { resourceVersion } = object.metadata
@@ -110,7 +108,7 @@ function removeFinalizer(resource: ResourceName, object: KubeObject, finalizer: 
   })
 }
 
-/** Orphaning goes on side by side. */
+/** Dependents are orphaned in one parallel batch. */
 const ORPHANING = 0
 
 function orphan(view: View, resource: ResourceName, owner: KubeObject): readonly Command[] {
@@ -132,7 +130,7 @@ function policyFor(view: View, object: KubeObject, ownerWaits: boolean): Policy 
   return hasFinalizer(object, FOREGROUND) ? 'Foreground' : 'Background'
 }
 
-/** Deletes the object as it was seen, and no other. */
+/** Deletes with uid and resourceVersion preconditions. */
 function collect(resource: ResourceName, { metadata }: KubeObject, propagationPolicy: Policy): Command {
   const { namespace, name, uid, resourceVersion } = metadata
   const place = { ...(namespace !== undefined && { namespace }), name }
@@ -166,7 +164,7 @@ function judge(view: View, resource: ResourceName, object: KubeObject): readonly
   ]
 }
 
-/** Before an id: also look whether an owner is in the wrong place. */
+/** A key prefix that also triggers the check for cross-namespace owners. */
 const NEWLY_OWNED = 'owned '
 
 function reconcile(view: View, id: Key): readonly Command[] {
@@ -189,12 +187,10 @@ function found(view: View, id: Key): readonly [ResourceName, KubeObject | undefi
   return [resource, view.get(resource, id.slice(space + 1))]
 }
 
-// ---- when to look ----
-
 const dependentIds = (view: View, uid: string): readonly Key[] =>
   [...dependentsOf(view, uid)].map(([resource, object]) => idOf(resource, keyOf(object)))
 
-/** Owners that wait for what they own. */
+/** The object's owners that are in foreground deletion. */
 function waitingOwners(view: View, { metadata }: KubeObject): readonly Key[] {
   const ids: Key[] = []
   for (const owner of metadata.ownerReferences ?? []) {

@@ -1,4 +1,4 @@
-/** The kinds that are not built in, for controllers that work for every kind: known by the definitions that a view sees. */
+/** Discovers custom resource kinds from the CustomResourceDefinitions, for controllers that handle every kind. */
 import { discovered } from '../../api/custom/custom.ts'
 import type { OwnerReference } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
@@ -16,7 +16,7 @@ export function customKinds(view: View): readonly ServedKind[] {
 
 const builtIn = remembered(({ apiVersion, kind }: OwnerReference) => kindOfObject(apiVersion, kind))
 
-/** The kind that an owner is of; undefined for one that is not served. */
+/** Resolves an owner reference's kind. Undefined if it is not served. */
 export const kindOfOwner = (view: View, owner: OwnerReference): ServedKind | undefined =>
   builtIn(owner) ??
   customKinds(view).find(

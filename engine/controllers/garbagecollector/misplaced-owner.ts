@@ -1,5 +1,5 @@
 /**
- * Tells of objects whose owner is somewhere else, which the garbage collector takes for owners that are gone.
+ * Reports cross-namespace owner references, which the garbage collector treats as absent owners.
  *
  * Upstream: pkg/controller/garbagecollector/graph_builder.go
  */
@@ -9,7 +9,7 @@ import type { Command, View } from '../../client/controller.ts'
 import { record } from '../ask.ts'
 import { kindOfOwner } from './custom-kinds.ts'
 
-/** An owner that lives in another namespace is no owner; somebody should be told. */
+/** Records an OwnerRefInvalidNamespace Event for each owner in another namespace. */
 export function misplaced(view: View, object: KubeObject): readonly Command[] {
   const { namespace = '', ownerReferences = [] } = object.metadata
   return ownerReferences.flatMap((owner) => {

@@ -1,20 +1,20 @@
-/** The conditions of Gateway API's objects: each is always there, true or not, and tells of which generation it speaks. */
+/** Builds Gateway API conditions. Each is always present, True or False, and carries `observedGeneration`. */
 import type { KubeObject } from '../../api/object.ts'
 import type { Condition } from '../../api/types.generated.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { Refusal } from './objects.ts'
 
-/** What is said now, by type: the reason and the message, and whether it is true. */
+/** A desired condition. `holds` is its status. */
 export interface Said extends Refusal {
   readonly type: string
   readonly holds: boolean
 }
 
-/** It holds, for the reason that bears its own name, unless something speaks against it. */
+/** A condition that is True, with its type as the reason, unless there is an error. */
 export const holdsUnless = (type: string, against: Refusal | undefined, message: string): Said =>
   against ? { type, holds: false, ...against } : { type, holds: true, reason: type, message }
 
-/** The time of a condition is that of the last change of its status. */
+/** `lastTransitionTime` changes only with the status. */
 export function conditionsOf(
   { metadata }: KubeObject,
   before: readonly Condition[] = [],

@@ -1,8 +1,8 @@
 /**
- * The controller behind a GatewayClass: it gives each Gateway a door (door.ts) and says in the status of Gateways and routes what became of
- * them. Like the Ingress controller it acts only where its Pod runs, and as its ServiceAccount.
+ * The Gateway API controller. It creates a data plane Deployment for each Gateway, and writes the status of
+ * GatewayClasses, Gateways and HTTPRoutes. It acts as its ServiceAccount, and only while its Pod is ready.
  *
- * Left out: routes of other kinds than HTTPRoute, parameters of a class, ListenerSets, BackendTLSPolicies.
+ * Left out: route kinds other than HTTPRoute, GatewayClass parameters, ListenerSets and BackendTLSPolicies.
  */
 import { equalJson } from '../../api/equal.ts'
 import { controllerOf, isDeleting, type Key, type KubeObject, keyOf, type ResourceName } from '../../api/object.ts'
@@ -31,7 +31,7 @@ const NAME = 'gateway-controller'
 
 type WithStatus = KubeObject & { readonly status?: unknown }
 
-/** Only when it says something new. */
+/** Updates the status only if it changed. */
 function tell(resource: ResourceName, object: WithStatus, status: unknown): readonly Command[] {
   if (equalJson(object.status, status)) return []
   const { namespace, name } = object.metadata
@@ -73,7 +73,7 @@ const WORK: Readonly<Record<ResourceName, (view: View, key: Key) => readonly Com
   [ROUTES]: tellRoute,
 }
 
-/** Its keys begin with the resource. */
+/** Queue keys are prefixed with the resource name. */
 function reconcile(view: View, key: Key): readonly Command[] {
   const isUp = view.by<Pod>('pods', 'label', `kube-system/app=${NAME}`).some((pod) => isPodReady(pod))
   if (!isUp) return []
@@ -86,7 +86,7 @@ const keysIn = (view: View, ...resources: readonly ResourceName[]): readonly Key
 
 const everything = (_change: Change, view: View): readonly Key[] => keysIn(view, CLASSES, GATEWAYS, ROUTES)
 
-/** A route tells on its parents, a Gateway on its routes, and a class and a grant on everybody. */
+/** A route enqueues the Gateways, a Gateway the routes, and a class or a ReferenceGrant everything. */
 function keysOf(change: Change, view: View): readonly Key[] {
   const { resource, key } = change
   if (resource === CLASSES || resource === GRANTS) return everything(change, view)
@@ -94,7 +94,7 @@ function keysOf(change: Change, view: View): readonly Key[] {
   return resource === ROUTES ? [`${ROUTES}/${key}`, ...keysIn(view, GATEWAYS)] : []
 }
 
-/** That of a Gateway, or its own: when it comes up it looks at everything. */
+/** A data plane Deployment enqueues its Gateway. The controller's own Deployment enqueues everything. */
 function keysOfDeployment(change: Change, view: View): readonly Key[] {
   const deployment = (change.after ?? change.before)!
   const owner = controllerOf(deployment)

@@ -1,9 +1,9 @@
 /**
- * What a Gateway becomes: a Deployment next to it whose Pod serves its listeners, at the same ports of the node on which it runs. Its name and
- * its label are those that Gateway API has agreed on for every controller.
+ * The data plane of a Gateway: a Deployment in its namespace whose Pod serves the listeners on host ports. Its name and
+ * label follow the Gateway API convention.
  *
  * Upstream: sigs.k8s.io/gateway-api, geps/gep-1762
- * Left out: a Service and a ServiceAccount beside it, addresses that a cloud's balancers give.
+ * Left out: the accompanying Service and ServiceAccount, and cloud load balancer addresses.
  */
 import { controllerReference, type Draft } from '../../api/object.ts'
 import type { Deployment, Pod } from '../../api/types.generated.ts'
@@ -15,7 +15,7 @@ import type { Gateway, Listener, Refusal } from './objects.ts'
 const DEPLOYMENTS = 'deployments.apps'
 const NAME_LABEL = 'gateway.networking.k8s.io/gateway-name'
 
-/** Two listeners may share a port, and differ in their hosts. */
+/** Listeners with different hostnames may share a port. */
 function containerOf({ metadata }: Gateway, listeners: readonly Listener[]) {
   const protocols = new Map(listeners.map(({ port, protocol }) => [port, protocol.toLowerCase()]))
   const args = [...protocols].map(([port, protocol]) => `--${protocol}=${port}`)
@@ -28,7 +28,7 @@ function containerOf({ metadata }: Gateway, listeners: readonly Listener[]) {
   }
 }
 
-/** Two Pods cannot have the same port of a node: the old one goes first. */
+/** Uses the Recreate strategy, because two Pods cannot bind the same host port. */
 function deploymentOf(gateway: Gateway, listeners: readonly Listener[]): Draft {
   const { metadata, spec } = gateway
   const { labels = {}, annotations = {} } = spec.infrastructure ?? {}
@@ -47,7 +47,7 @@ function deploymentOf(gateway: Gateway, listeners: readonly Listener[]): Draft {
   }
 }
 
-/** What is to be written so that its Pod serves these listeners. */
+/** Creates or updates the Deployment to serve these listeners. */
 export function openDoor(view: View, gateway: Gateway, listeners: readonly Listener[]): readonly Command[] {
   const wanted = deploymentOf(gateway, listeners) as unknown as Deployment
   const { name, namespace } = wanted.metadata
@@ -57,7 +57,7 @@ export function openDoor(view: View, gateway: Gateway, listeners: readonly Liste
   return argsOf(found) === argsOf(wanted) ? [] : [update(DEPLOYMENTS, { ...found, spec: wanted.spec } as Deployment)]
 }
 
-/** Where it can be reached, or why nowhere yet. */
+/** The Gateway's addresses, or the reason it has none. */
 export function addressesOf(view: View, { metadata }: Gateway): readonly string[] | Refusal {
   const pods = view.by<Pod>('pods', 'label', `${metadata.namespace}/${NAME_LABEL}=${metadata.name}`)
   const ready = pods.filter((pod) => isPodReady(pod))

@@ -1,4 +1,4 @@
-/** What a route changes in a request on its way in, in the answer on its way out, and where it sends somebody instead. */
+/** HTTPRoute filters: request and response header modifiers, URL rewrites and redirects. */
 
 import { withoutPort } from '../../std/host.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
@@ -25,7 +25,7 @@ function changed(headers: Headers, { set = [], add = [], remove = [] }: HeaderCh
   return add.reduce<Headers>((all, { name, value }) => added(all, name, value), put)
 }
 
-/** A path with what follows its question mark. Of a prefix only that part is replaced, and what comes below it stays. */
+/** Rewrites a path, keeping the query string. ReplacePrefixMatch replaces only the matched prefix. */
 function changedPath(path: string, change: PathChange | undefined, { path: matched }: RouteMatch): string {
   if (!change) return path
   const [plain = '', ...query] = path.split(/(?=\?)/)
@@ -52,7 +52,7 @@ export function answered(response: HttpResponse, filters: readonly Filter[]): Ht
 
 const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 }
 
-/** What it does not say stays as it was asked for; a port that goes without saying is left out. */
+/** Unset fields keep the request's values. The scheme's default port is omitted. */
 export function redirected(request: HttpRequest, match: RouteMatch, listener: Listener, to: Redirect): HttpResponse {
   const scheme = to.scheme ?? (request.isSecure ? 'https' : 'http')
   const host = to.hostname ?? withoutPort(headerOf(request, 'host'))

@@ -1,6 +1,6 @@
 /**
- * The listeners of a Gateway: what is wrong with each, and which routes hang on it. Both sides have a say in that: the route names its parent,
- * and the listener says from which namespaces routes may come.
+ * Validates Gateway listeners and attaches routes to them. A route must name the Gateway in `parentRefs`, and the
+ * listener's `allowedRoutes` must admit it.
  */
 import { matchesSelector } from '../../api/selector.ts'
 import type { Namespace } from '../../api/types.generated.ts'
@@ -19,7 +19,7 @@ import {
 import { certificateOf } from './references.ts'
 import { unsupported } from './unsupported.ts'
 
-/** What may be wrong with a listener, by the condition that tells of it. */
+/** A listener's errors, by condition type. */
 export interface Faults {
   readonly accepted?: Refusal
   readonly conflicted?: Refusal
@@ -68,7 +68,7 @@ export function faultsOf(view: View, gateway: Gateway, listener: Listener): Faul
   return { ...(conflicted && { conflicted }), ...(resolved && { resolved }) }
 }
 
-/** Kinds of routes that it does not know keep a listener from nothing else. */
+/** Invalid route kinds do not stop a listener from serving. */
 export const isServed = ({ accepted, conflicted, resolved }: Faults): boolean =>
   !accepted && !conflicted && (!resolved || resolved.reason === 'InvalidRouteKinds')
 
@@ -80,7 +80,7 @@ function lets(view: View, gateway: Gateway, { allowedRoutes }: Listener, route: 
   return from === 'All' || (from === 'Same' && namespace === gateway.metadata.namespace)
 }
 
-/** The hosts for which a route speaks at a listener; none when they have no host in common. */
+/** The intersection of the listener's and the route's hostnames. */
 export const hostsAt = ({ hostname = '' }: Listener, { spec }: HttpRoute): readonly string[] =>
   (spec.hostnames?.length ? spec.hostnames : ['']).flatMap((host) => common(hostname, host) ?? [])
 
@@ -90,7 +90,7 @@ export const isParent = ({ metadata }: Gateway, route: HttpRoute, parent: Parent
   parent.name === metadata.name &&
   (parent.namespace ?? route.metadata.namespace) === metadata.namespace
 
-/** The listeners on which a route hangs by one of its parents, or why on none. */
+/** The listeners that a route attaches to through one parent reference, or the reason there are none. */
 export function attachedTo(
   view: View,
   gateway: Gateway,
@@ -115,7 +115,7 @@ export function attachedTo(
   return { reason: 'NoMatchingListenerHostname', message }
 }
 
-/** Whether a route hangs on this listener by any of its parents. */
+/** Whether the route attaches to the listener through any parent reference. */
 export const hangsOn = (view: View, gateway: Gateway, listener: Listener, route: HttpRoute): boolean =>
   (route.spec.parentRefs ?? []).some((parent) => {
     const found = isParent(gateway, route, parent) && attachedTo(view, gateway, route, parent)

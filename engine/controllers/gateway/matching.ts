@@ -1,6 +1,6 @@
 /**
- * Which rule of which route a request belongs to: first the listener that names its host most precisely, then among the routes on it the match
- * that says most. Between equals the oldest route wins, and in a route the first rule.
+ * Selects the route rule for a request: first the listener with the most specific hostname, then the most specific
+ * match. Ties go to the oldest route, then to the first rule.
  *
  * Upstream: sigs.k8s.io/gateway-api, apis/v1/httproute_types.go
  */
@@ -35,7 +35,7 @@ function matches(
   )
 }
 
-/** What is compared first comes first. */
+/** The precedence criteria, most significant first. */
 const weightOf = (host: string, { path = ANY.path!, method, headers = [], queryParams = [] }: RouteMatch) => [
   precisionOf(host),
   Number(path.type === 'Exact'),
@@ -45,7 +45,7 @@ const weightOf = (host: string, { path = ANY.path!, method, headers = [], queryP
   queryParams.length,
 ]
 
-/** Above zero when the first says more. */
+/** Positive if the first match takes precedence. */
 function compare(one: readonly number[], other: readonly number[]): number {
   const at = one.findIndex((part, index) => part !== other[index])
   return at < 0 ? 0 : one[at]! - other[at]!
@@ -72,7 +72,7 @@ export function choiceAt(
   return best
 }
 
-/** The listener on a port that names the host most precisely. */
+/** The listener on the port with the most specific matching hostname. */
 export const listenerFor = (view: View, gateway: Gateway, port: number, host: string): Listener | undefined =>
   gateway.spec.listeners
     .filter((one) => one.port === port && covers(one.hostname ?? '', host))

@@ -14,10 +14,10 @@ export const GATEWAYS = `gateways.${GROUP}`
 export const ROUTES = `httproutes.${GROUP}`
 export const GRANTS = `referencegrants.${GROUP}`
 
-/** Stands in `spec.controllerName` of its classes. */
+/** The `spec.controllerName` of this controller's GatewayClasses. */
 export const CONTROLLER = 'kubefold.example/gateway-controller'
 
-/** Something by name, mostly next door. Its defaults were filled in when it was stored. */
+/** An object reference, by default in the same namespace. */
 export interface Reference {
   readonly group?: string
   readonly kind?: string
@@ -78,7 +78,7 @@ export interface ParentReference extends Reference {
   readonly port?: number
 }
 
-/** Of a header or of a parameter in the query. */
+/** A header or query parameter match. */
 interface ValueMatch {
   readonly type?: string
   readonly name: string
@@ -112,14 +112,13 @@ export interface Redirect {
   readonly statusCode?: number
 }
 
-/** Whoever else gets a copy of the request, of all or of so many of a hundred. */
+/** A RequestMirror filter: a backend that receives a copy of all or some requests. */
 export interface Mirror {
   readonly backendRef: BackendReference
   readonly percent?: number
   readonly fraction?: { readonly numerator: number; readonly denominator?: number }
 }
 
-/** CORS. */
 export interface Sharing {
   readonly allowOrigins?: readonly string[]
   readonly allowCredentials?: boolean
@@ -174,7 +173,7 @@ export interface ReferenceGrant extends KubeObject {
   }
 }
 
-/** Why something is not as it should be: the reason and the message of a condition. */
+/** The reason and message of a failing condition. */
 export interface Refusal {
   readonly reason: string
   readonly message: string

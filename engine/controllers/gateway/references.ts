@@ -1,6 +1,6 @@
 /**
- * Whom a reference means, and whether it may. Next door is always allowed; into another namespace only as a ReferenceGrant over there says,
- * so that nobody is drawn upon without knowing.
+ * Resolves references to Services and Secrets. A cross-namespace reference needs a ReferenceGrant in the target
+ * namespace.
  */
 import type { Secret, Service } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
@@ -17,7 +17,7 @@ import {
   type Refusal,
 } from './objects.ts'
 
-/** Whether `from` may refer to something of the core group in another namespace. */
+/** Whether a ReferenceGrant allows `from` to reference this core-group object. */
 function isGranted(view: View, from: Gateway | HttpRoute, kind: string, namespace: string, name: string): boolean {
   const { metadata, kind: fromKind } = from
   return view
@@ -29,7 +29,7 @@ function isGranted(view: View, from: Gateway | HttpRoute, kind: string, namespac
     )
 }
 
-/** The namespace of what is meant, or why it may not be. */
+/** The target's namespace, or an error if the reference is not permitted. */
 function placeOf(view: View, from: Gateway | HttpRoute, wanted: 'Service' | 'Secret', to: Reference): string | Refusal {
   const { group = '', kind = wanted, name, namespace = from.metadata.namespace! } = to
   if (group !== '' || kind !== wanted)
@@ -39,7 +39,7 @@ function placeOf(view: View, from: Gateway | HttpRoute, wanted: 'Service' | 'Sec
   return { reason: 'RefNotPermitted', message }
 }
 
-/** The Service behind a route, or why there is none. */
+/** Resolves a backend reference to its Service. */
 export function serviceOf(view: View, route: HttpRoute, to: BackendReference): Service | Refusal {
   const namespace = placeOf(view, route, 'Service', to)
   if (typeof namespace !== 'string') return namespace
@@ -49,7 +49,7 @@ export function serviceOf(view: View, route: HttpRoute, to: BackendReference): S
   return { reason: 'BackendNotFound', message: `the Service ${namespace}/${to.name} has no port ${to.port}` }
 }
 
-/** The text of a certificate, or why there is none. */
+/** Resolves a certificate reference to the certificate text. */
 export function certificateOf(view: View, gateway: Gateway, to: Reference): string | Refusal {
   const namespace = placeOf(view, gateway, 'Secret', to)
   if (typeof namespace !== 'string')

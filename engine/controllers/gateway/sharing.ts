@@ -1,5 +1,5 @@
 /**
- * Whether a page from elsewhere may read what a route answers (CORS). A browser asks first, with OPTIONS, and then believes the headers.
+ * The CORS filter of an HTTPRoute: answers preflight requests and adds the Access-Control headers to responses.
  *
  * Upstream: sigs.k8s.io/gateway-api, apis/v1/httproute_types.go; fetch.spec.whatwg.org
  */
@@ -9,11 +9,11 @@ import type { Filter, Sharing } from './objects.ts'
 
 type Headers = NonNullable<HttpResponse['headers']>
 
-/** A star stands for anything to its left, dots and all. */
+/** A wildcard matches any characters, including dots. */
 const means = (pattern: string, origin: string): boolean =>
   new RegExp(`^${pattern.replace(/[.+?^$(){}|[\]\\/]/g, '\\$&').replaceAll('*', '.*')}$`).test(origin)
 
-/** Of everything, what was asked for is told. */
+/** If `*` is allowed, echoes the requested value. */
 const told = (header: string, allowed: readonly string[] = [], asked = ''): Headers => {
   const value = allowed.includes('*') ? asked : allowed.join(', ')
   return value === '' ? [] : [[`Access-Control-${header}`, value]]
@@ -32,7 +32,7 @@ function headersFor(sharing: Sharing, request: HttpRequest): Headers {
 
 const sharingIn = (filters: readonly Filter[]): Sharing | undefined => filters.find(({ cors }) => cors)?.cors
 
-/** The answer to a browser that only asks whether it may ask. */
+/** Returns the response if the request is a preflight request. */
 export function permission(request: HttpRequest, filters: readonly Filter[]): HttpResponse | undefined {
   const sharing = sharingIn(filters)
   const method = headerOf(request, 'access-control-request-method')

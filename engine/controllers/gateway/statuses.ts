@@ -1,4 +1,4 @@
-/** What the controller says in the status of a Gateway, of its listeners, and of the routes that want to hang on them. */
+/** Computes the status of Gateways, their listeners and HTTPRoutes. */
 import type { Condition } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { conditionsOf, holdsUnless, type Said } from './conditions.ts'
@@ -25,8 +25,6 @@ import { unsupported } from './unsupported.ts'
 
 export const isMine = (view: View, { spec }: Gateway): boolean =>
   view.get<GatewayClass>(CLASSES, spec.gatewayClassName)?.spec.controllerName === CONTROLLER
-
-// ---- a Gateway ----
 
 function listenerSaid(faults: Faults, waits: Refusal | undefined): readonly Said[] {
   const { accepted, conflicted, resolved } = faults
@@ -56,7 +54,7 @@ function listenerStatus(view: View, gateway: Gateway, listener: Listener, waits:
   }
 }
 
-/** What keeps a Gateway from being accepted as a whole. */
+/** The error that prevents the Gateway from being accepted. */
 function refusalOf({ spec }: Gateway, served: number): Refusal | undefined {
   if (spec.infrastructure?.parametersRef)
     return { reason: 'InvalidParameters', message: 'parametersRef is not supported' }
@@ -66,7 +64,7 @@ function refusalOf({ spec }: Gateway, served: number): Refusal | undefined {
   return served > 0 ? undefined : { reason: 'ListenersNotValid', message: 'no listener can be served' }
 }
 
-/** The listeners that can be served; none when the Gateway is not accepted. */
+/** The valid listeners. Empty if the Gateway is not accepted. */
 export function servedListeners(view: View, gateway: Gateway): readonly Listener[] {
   const served = gateway.spec.listeners.filter((listener) => isServed(faultsOf(view, gateway, listener)))
   return refusalOf(gateway, served.length) ? [] : served
@@ -89,9 +87,7 @@ export function gatewayStatus(view: View, gateway: Gateway, addresses: readonly 
   }
 }
 
-// ---- a route ----
-
-/** Rules that cannot be done are left out, and the others are done. */
+/** Unsupported rules are dropped, and the others still apply. */
 function droppedRules({ spec }: HttpRoute): readonly Said[] {
   const reasons = (spec.rules ?? []).flatMap((rule, index) => {
     const reason = unsupported(rule)
@@ -102,7 +98,7 @@ function droppedRules({ spec }: HttpRoute): readonly Said[] {
   return [{ type: 'PartiallyInvalid', holds: true, reason: 'UnsupportedValue', message }]
 }
 
-/** With those that get copies. */
+/** Includes mirror backends. */
 const backendsOf = ({ filters = [], backendRefs = [] }: RouteRule): readonly BackendReference[] => [
   ...backendRefs,
   ...[...filters, ...backendRefs.flatMap((one) => one.filters ?? [])].flatMap(
@@ -128,7 +124,7 @@ function routeConditions(
   ])
 }
 
-/** What others say of their own Gateways stays as it is. */
+/** Parent statuses written by other controllers are preserved. */
 export function routeStatus(view: View, route: HttpRoute): HttpRoute['status'] {
   const { parentRefs = [] } = route.spec
   const gateways = view.list<Gateway>(GATEWAYS).filter((gateway) => isMine(view, gateway))

@@ -1,4 +1,7 @@
-/** What a rule may ask for that this controller cannot do. The rule is left out then, and the route's status says so. */
+/**
+ * Detects route rule features that this controller does not support. Such a rule is dropped and reported in the route's
+ * status.
+ */
 import type { RouteRule } from './objects.ts'
 
 const FILTERS = [

@@ -1,5 +1,6 @@
 /**
- * A revision of a DaemonSet or StatefulSet: the patch that would bring its template back, under a name that the template's hash makes.
+ * ControllerRevisions of DaemonSets and StatefulSets. Each holds a patch that restores a Pod template, and is named
+ * after the template's hash.
  *
  * Upstream: pkg/controller/history/controller_history.go
  */
@@ -11,7 +12,7 @@ export const REVISIONS = 'controllerrevisions.apps'
 
 type Owner = DaemonSet | StatefulSet
 
-/** Go writes maps in the order of their keys. */
+/** Go serializes maps with sorted keys. */
 function inOrder(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(inOrder)
   if (typeof value !== 'object' || value === null) return value
@@ -19,15 +20,15 @@ function inOrder(value: unknown): unknown {
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, item]) => [key, inOrder(item)]))
 }
 
-/** Every look at an owner asks for it, and templates seldom change. */
+/** Memoized, because every sync needs it and templates rarely change. */
 const patchTo = remembered(
   (template: PodTemplateSpec): object => inOrder({ spec: { template: { ...template, $patch: 'replace' } } }) as object,
 )
 
-/** The patch that brings a template back, as Go writes it: whoever looks for the revision of a template compares byte by byte. */
+/** The patch must serialize exactly as in Go, because revisions are compared byte by byte. */
 export const patchOf = ({ spec }: Owner): object => patchTo(spec.template)
 
-/** `label` is where the owner's kind keeps the hash. */
+/** `label` is the hash label key of the owner's kind. */
 export function snapshotOf(owner: Owner, label: string, hash: string, revision: number): Record<string, unknown> {
   const { name, namespace, annotations } = owner.metadata
   return {

@@ -1,7 +1,8 @@
 /**
- * Who stands behind a backend. A controller asks the Pods themselves, not the address of their Service: it looks into the EndpointSlices.
+ * Resolves an Ingress backend to Pod addresses. Like real Ingress controllers, it reads the EndpointSlices and bypasses
+ * the cluster IP.
  *
- * Left out: Services of type ExternalName, backends that are other objects than Services.
+ * Left out: ExternalName Services and resource backends.
  */
 import type { Endpoint, EndpointSlice, IngressServiceBackend, Service } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
@@ -19,7 +20,7 @@ const serversIn = ({ endpoints, ports }: EndpointSlice, name: string): readonly 
     : (endpoints ?? []).filter(isReady).map(({ addresses }) => ({ address: addresses[0]!, port }))
 }
 
-/** Those that are ready, or why there are none. */
+/** The ready endpoints, or an error message. */
 export function serversOf(
   view: View,
   namespace: string,

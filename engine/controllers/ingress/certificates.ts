@@ -1,6 +1,6 @@
 /**
- * Which certificate a client is shown: that of the Secret which an Ingress names for this host, or the controller's own, which nobody
- * trusts. The Secret has to lie in the namespace of the Ingress.
+ * Selects the TLS certificate for a host: from the Secret that an Ingress names in its own namespace, or else the
+ * controller's self-signed default.
  */
 import type { Ingress, Secret } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'

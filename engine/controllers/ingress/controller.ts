@@ -1,9 +1,10 @@
 /**
- * The other half of an Ingress controller: it says in the status of each of its Ingresses where they can be reached. It acts only where its
- * Pods run, and as their ServiceAccount.
+ * The status updater of the Ingress controllers, which publishes their addresses in each Ingress. It acts as the
+ * controller's ServiceAccount, and only while its Pods are ready.
  *
  * Upstream: internal/ingress/status of github.com/kubernetes/ingress-nginx
- * Left out: Pods that move to another node; the status follows when the Ingress or a Service changes. ingress-nginx in another namespace than its own.
+ * Left out: updating the status when controller Pods move (it follows at the next Ingress or Service change), and
+ * ingress-nginx in a non-default namespace.
  */
 import type { Key } from '../../api/object.ts'
 import type { Ingress, IngressLoadBalancerIngress, Pod, Service } from '../../api/types.generated.ts'
@@ -15,25 +16,25 @@ import { updateStatus } from '../ask.ts'
 import { secretOf } from './certificates.ts'
 import { INGRESSES, isFor, NGINX_CONTROLLER, OWN_CONTROLLER } from './mine.ts'
 
-/** What differs between the controllers that one installs. */
+/** The settings of one installable Ingress controller. */
 interface Product {
-  /** Whom its Events are of, and the ServiceAccount it speaks as, where that is not what this controller is called. */
+  /** Overrides for the Event source and the ServiceAccount. */
   readonly source?: EventSource
   readonly account?: string
-  /** As its classes call it. */
+  /** The `spec.controller` of its IngressClasses. */
   readonly controller: string
-  /** As its manifest calls its Pods and its Service. */
+  /** The Pod label and Service from its manifest. */
   readonly pods: string
   readonly service: Key
   readonly addressesOf: (service: Service, pods: readonly Pod[]) => readonly IngressLoadBalancerIngress[]
-  /** Whether it says which certificates it misses. */
+  /** Whether it records an Event for a missing certificate. */
   readonly missesCertificates: boolean
 }
 
 const givenTo = ({ status }: Service): readonly IngressLoadBalancerIngress[] =>
   (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => (ip ? { ip } : { hostname: hostname! }))
 
-/** A load balancer's address, if there is one; else those of the nodes on which its Pods are. */
+/** The load balancer's address if there is one, otherwise the IPs of the nodes that run its Pods. */
 function balancerOrNodes(service: Service, pods: readonly Pod[]): readonly IngressLoadBalancerIngress[] {
   const given = givenTo(service)
   if (given.length > 0) return given
@@ -43,7 +44,7 @@ function balancerOrNodes(service: Service, pods: readonly Pod[]): readonly Ingre
 const noteOf = (about: Ingress, type: EventNote['type'], reason: string, message: string) =>
   ({ do: 'record', about, type, reason, message }) as const
 
-/** What it has to say of an Ingress that it has not seen like this before. */
+/** The Events for a new generation of an Ingress. */
 function notesOn(
   view: View,
   ingress: Ingress,
@@ -88,7 +89,7 @@ const every = (_change: Change, view: View): readonly Key[] =>
 
 const TOLD_ADDRESS = '--publish-status-address='
 
-/** What it is told to say, or what its Service has from outside; a Service that has nothing from there tells its own address. */
+/** `--publish-status-address` if set, otherwise the Service's load balancer address or cluster IP. */
 function published(service: Service, pods: readonly Pod[]): readonly IngressLoadBalancerIngress[] {
   const told = pods[0]!.spec.containers[0]!.args?.find((word) => word.startsWith(TOLD_ADDRESS))
   if (told) return [{ hostname: told.slice(TOLD_ADDRESS.length) }]
@@ -96,7 +97,7 @@ function published(service: Service, pods: readonly Pod[]): readonly IngressLoad
 }
 
 const PRODUCTS: readonly Product[] = [
-  // As the manifest in engine/cluster/presets/add-ons.ts has it.
+  // Matches the built-in add-on manifest.
   {
     controller: OWN_CONTROLLER,
     pods: 'kube-system/app=ingress-controller',
@@ -104,7 +105,7 @@ const PRODUCTS: readonly Product[] = [
     addressesOf: balancerOrNodes,
     missesCertificates: true,
   },
-  // As deploy.yaml of its makers has it.
+  // Matches the upstream deploy.yaml.
   {
     source: { component: 'nginx-ingress-controller' },
     account: 'system:serviceaccount:ingress-nginx:ingress-nginx',

@@ -1,14 +1,14 @@
-/** The Ingresses that a controller looks after: those of an IngressClass that names it. */
+/** Matches Ingresses to controllers through their IngressClass. */
 import type { Ingress, IngressClass } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 
 export const INGRESSES = 'ingresses.networking.k8s.io'
 export const CLASSES = 'ingressclasses.networking.k8s.io'
 
-/** Stands in `spec.controller` of the classes of the controller that this course brings. */
+/** The `spec.controller` of kubefold's built-in Ingress controller. */
 export const OWN_CONTROLLER = 'kubefold.example/ingress-controller'
 
-/** The same of ingress-nginx, which very many guides have one install. */
+/** The `spec.controller` of ingress-nginx. */
 export const NGINX_CONTROLLER = 'k8s.io/ingress-nginx'
 
 export const ANNOTATION = 'kubernetes.io/ingress.class'

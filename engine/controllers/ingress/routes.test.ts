@@ -4,7 +4,7 @@ import { routeFor } from './routes.ts'
 
 const backend = (name: string) => ({ service: { name, port: { number: 80 } } })
 
-/** `shop.example /cart Prefix cart`: a host or `*`, a path, its type, and the Service it leads to. */
+/** Parses `shop.example /cart Prefix cart`: host or `*`, path, path type and Service. */
 function rule(text: string): IngressRule {
   const [host = '', path = '', pathType, service = ''] = text.split(' ')
   const paths = [{ path, pathType: pathType as PathType, backend: backend(service) }]

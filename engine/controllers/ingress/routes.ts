@@ -1,9 +1,8 @@
 /**
- * Where Ingresses lead a request. The most specific host that has rules decides: its own name, then a wildcard for one label, then rules
- * for every host. Among its paths the longest that matches wins, and an exact one before a prefix of the same length. What no rule
- * matches goes to a default backend, if there is one. Between equals the oldest Ingress wins.
+ * Ingress routing. The most specific host with rules applies: exact, then wildcard, then hostless. The longest matching
+ * path wins, and Exact beats Prefix. Unmatched requests go to a default backend, and ties go to the oldest Ingress.
  *
- * Upstream: the API of Ingress; each controller fills its gaps in its own way. Here ImplementationSpecific is Prefix.
+ * Upstream: the Ingress API, which leaves some details to each controller. Here ImplementationSpecific means Prefix.
  */
 import type { HTTPIngressPath, Ingress, IngressBackend } from '../../api/types.generated.ts'
 import { wildcardOf } from '../../std/host.ts'
@@ -11,12 +10,12 @@ import { byAge, isBelow } from './precedence.ts'
 
 export interface Route {
   readonly ingress: Ingress
-  /** The rule's, where one matched. */
+  /** The matched rule's path. Absent for a default backend. */
   readonly path?: string
   readonly backend: IngressBackend
 }
 
-/** Whether a rule of an Ingress is meant for a path. */
+/** Tests an Ingress path against a request path. */
 export type Matches = (rule: HTTPIngressPath, asked: string, ingress: Ingress) => boolean
 
 export const matchesPath: Matches = ({ path = '/', pathType }, asked) =>
@@ -28,7 +27,7 @@ interface Candidate extends Route {
 
 const rankOf = ({ path = '/', pathType }: HTTPIngressPath): number => path.length * 2 + Number(pathType === 'Exact')
 
-/** What the rules for one host say. Undefined where there are none; null where none of them matches. */
+/** Returns undefined if the host has no rules, and null if none of them matches. */
 function routeAt(
   ingresses: readonly Ingress[],
   host: string,
@@ -54,7 +53,7 @@ function fallback(ingresses: readonly Ingress[]): Route | undefined {
   return ingress && { ingress, backend: ingress.spec.defaultBackend! }
 }
 
-/** `path` without what follows a question mark. */
+/** `path` excludes the query string. */
 export function routeFor(
   ingresses: readonly Ingress[],
   host: string,

@@ -1,13 +1,13 @@
 /**
- * How long a Job waits before it tries again: ten seconds after the first failure, twice as long after each that follows, and no longer than ten
- * minutes. It counts from when the Pod ended, and a success begins anew.
+ * The backoff before a Job replaces a failed Pod: 10 seconds, doubling up to 10 minutes. It runs from the Pod's finish
+ * time, and resets on success.
  *
  * Upstream: pkg/controller/job/backoff_utils.go
  */
 import type { ContainerStatus, Pod } from '../../api/types.generated.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 
-/** Failures since the last success, and when the last of them was. */
+/** The number of failures since the last success, and the time of the last one. */
 export interface Setbacks {
   readonly count: number
   readonly last: Millis
@@ -31,7 +31,7 @@ function endOfContainers({ spec, status }: Pod): Millis | undefined {
     : undefined
 }
 
-/** When a Pod ended, as well as can be told. */
+/** The best available estimate of when the Pod finished. */
 export function endOfPod(pod: Pod): Millis {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata
   const unready = pod.status?.conditions?.find(({ type, status }) => type === 'Ready' && status === 'False')
@@ -45,7 +45,7 @@ export function endOfPod(pod: Pod): Millis {
   )
 }
 
-/** The setbacks after some more Pods have ended. */
+/** Updates the record with newly finished Pods. */
 export function setbacksAfter(
   before: Setbacks | undefined,
   succeeded: readonly Pod[],

@@ -1,9 +1,10 @@
 /**
- * Runs Pods until enough of them have succeeded, or too many have failed.
+ * The Job controller runs Pods until enough of them succeed or too many fail. It ignores Jobs whose `managedBy` names
+ * another controller.
  *
  * Upstream: pkg/controller/job/job_controller.go
- * Left out: Jobs that are looked after by somebody else by way of `managedBy` are left alone and not counted; the limit of 500 Pods per look;
- * a Pod that has lost the label with its Job's name keeps its finalizer when the Job is gone.
+ * Left out: the limit of 500 Pods per sync. A Pod that has lost its job-name label keeps its finalizer after the Job is
+ * deleted.
  */
 import { controllerOf, isDeleting, type Key, keyFor, nameOf, namespaceOf } from '../../api/object.ts'
 import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
@@ -27,20 +28,20 @@ import { endAll, type Management, manage, release } from './pods.ts'
 import { type Tally, tallyOf } from './tally.ts'
 import { completion, deadlineIn, verdictOn } from './verdict.ts'
 
-/** What a Job's Pods do is looked at together, once a second. */
+/** Pod events are batched into one sync per second. */
 const BATCH: Millis = seconds(1)
 
 interface Memory {
-  /** The wishes that were looked at last. */
+  /** The last synced generation. */
   readonly generation: number
-  /** When the next look is due, if Pods have changed since. */
+  /** When the batched sync is due, if Pods have changed. */
   readonly due?: Millis
-  /** When something will change by itself: a pause ends, or the time that the Job may take. */
+  /** When a backoff or the active deadline expires. */
   readonly wake?: Millis
   readonly setbacks?: Setbacks
 }
 
-/** Pods of a Job that is gone or over are held by nobody. */
+/** Removes the tracking finalizer from the Pods of a deleted or finished Job. */
 function letGo(view: View, key: Key): readonly Command[] {
   const label = `${namespaceOf(key)}/batch.kubernetes.io/job-name=${nameOf(key)}`
   return view
@@ -48,8 +49,6 @@ function letGo(view: View, key: Key): readonly Command[] {
     .filter((pod) => isTracked(pod) && controllerOf(pod)?.kind === 'Job')
     .map((pod) => release(pod, 0))
 }
-
-// ---- suspending ----
 
 const SUSPENDED = { type: 'Suspended', reason: 'JobSuspended', message: 'Job suspended' }
 const RESUMED = { type: 'Suspended', reason: 'JobResumed', message: 'Job resumed' }
@@ -59,7 +58,7 @@ interface Told {
   readonly notes: readonly Command[]
 }
 
-/** A Job that was never suspended says nothing of it. The time counts from when it was resumed. */
+/** A Job that was never suspended has no Suspended condition. Resuming resets `startTime`. */
 function tellSuspension({ job, view }: Tally, status: JobStatus): Told {
   const before = conditionIn(status, 'Suspended')?.status
   const is = isSuspended(job)
@@ -73,8 +72,6 @@ function tellSuspension({ job, view }: Tally, status: JobStatus): Told {
   }
 }
 
-// ---- one look ----
-
 function baseStatus({ job, view }: Tally, { active, ready, terminating }: Management): JobStatus {
   const { active: _, ...status } = job.status ?? {}
   const startTime = status.startTime ?? (isSuspended(job) ? undefined : timestamp(view.now))
@@ -83,11 +80,11 @@ function baseStatus({ job, view }: Tally, { active, ready, terminating }: Manage
 
 interface Look {
   readonly commands: readonly Command[]
-  /** Until something changes by itself. */
+  /** The time until a backoff or deadline expires. */
   readonly wait: Millis | undefined
 }
 
-/** Says how the Job stands without the Pods that were refused, and tries again. */
+/** Updates the status without the Pods that could not be created, and retries. */
 const tryAgain = (tally: Tally, unchanged: Management): readonly Command[] => [
   ...count(tally, baseStatus(tally, unchanged), undefined, unchanged),
   { do: 'retry' },
@@ -110,7 +107,7 @@ function look(tally: Tally): Look {
 
 const remember = (value: Memory): Command => ({ do: 'remember', value })
 
-/** New wishes are looked at at once, everything else with what else happens in the same second. */
+/** A spec change is synced immediately. Other changes are batched. */
 function patience(job: Job, memory: Memory | undefined, now: Millis): readonly Command[] | undefined {
   if (memory?.generation !== job.metadata.generation || now >= (memory?.wake ?? Number.POSITIVE_INFINITY))
     return undefined
@@ -129,7 +126,7 @@ function reconcile(view: View, key: Key, remembered: unknown): readonly Command[
   if (claimed.commands.length > 0) return [...claimed.commands, { do: 'lookAgain', after: 0 }]
   const tally = tallyOf(view, job, claimed.mine, memory?.setbacks)
   const { commands, wait } = look(tally)
-  // A look at new wishes does not put off the one that is due anyway.
+  // A sync for a spec change does not postpone a pending batched sync.
   const due = memory?.due !== undefined && memory.due > view.now ? memory.due : undefined
   const after: Memory = {
     generation: job.metadata.generation ?? 0,

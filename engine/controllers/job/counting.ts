@@ -1,9 +1,9 @@
 /**
- * The status of a Job, written in the steps that make sure that each Pod is counted once: first who has ended, then their finalizers go, then the
- * counts go up, and last it is said that the Job is over.
+ * Updates a Job's status so that each Pod is counted exactly once: record it in `uncountedTerminatedPods`, remove its
+ * finalizer, increment the counter, and finally add the terminal condition.
  *
  * Upstream: pkg/controller/job/job_controller.go (trackJobStatusAndRemoveFinalizers)
- * Left out: the limit of 500 Pods that are counted in one go.
+ * Left out: the limit of 500 uncounted Pods.
  */
 import { equalJson } from '../../api/equal.ts'
 import { isDeleting } from '../../api/object.ts'
@@ -20,7 +20,7 @@ import { indexIn, type Tally } from './tally.ts'
 
 const RELEASES = -2
 
-/** Pods whose part is over: the Job may let go of them once they are written down. */
+/** Whether the Pod's finalizer can be removed once it is recorded. */
 function mayGo({ job, kept }: Tally, verdict: Verdict | undefined, pod: Pod): boolean {
   if (isDeleting(job) || verdict || pod.status?.phase === 'Succeeded') return true
   if (!isFailedPod(job, pod)) return false
@@ -28,7 +28,7 @@ function mayGo({ job, kept }: Tally, verdict: Verdict | undefined, pod: Pod): bo
   return index === undefined || kept.get(index) !== pod
 }
 
-/** Whether a Pod that goes is one failure more. Of a Job that fails, all that had not ended have failed. */
+/** Whether the Pod counts as a failure. When a Job fails, all of its unfinished Pods do. */
 function failsWith({ job }: Tally, verdict: Verdict | undefined, pod: Pod): boolean {
   const over = verdict?.type === 'FailureTarget' || isFailedPod(job, pod)
   const isValid = !isIndexed(job) || indexIn(job, pod) !== undefined
@@ -48,7 +48,7 @@ interface Counted {
   readonly uncounted: Uncounted
 }
 
-/** Counts those whose finalizer is gone. */
+/** Moves Pods whose finalizer is gone from the uncounted lists to the counters. */
 function countGone(before: Counted, isThere: (uid: string) => boolean): Counted {
   const { succeeded = [], failed = [] } = before.uncounted
   const left = { succeeded: succeeded.filter(isThere), failed: failed.filter(isThere) }
@@ -59,7 +59,7 @@ function countGone(before: Counted, isThere: (uid: string) => boolean): Counted 
   }
 }
 
-/** In an order of chance, as upstream's cache gives them. */
+/** Upstream's informer cache returns Pods in random order. */
 const shuffled = ({ view }: Tally, pods: readonly Pod[]): readonly Pod[] =>
   pods.length < 2
     ? pods
@@ -68,7 +68,7 @@ const shuffled = ({ view }: Tally, pods: readonly Pod[]): readonly Pod[] =>
         .sort(([a], [b]) => a - b)
         .map(([, pod]) => pod)
 
-/** Writes down those that have ended and are in no list yet. An index needs no uid to be counted once. */
+/** Adds newly finished Pods to the uncounted lists. Successes of an Indexed Job are tracked by index instead. */
 function noteEnded(tally: Tally, verdict: Verdict | undefined, leaving: readonly Pod[], before: Counted): Counted {
   const { succeeded = [], failed = [] } = before.uncounted
   const isNew = ({ metadata }: Pod) => !succeeded.includes(metadata.uid) && !failed.includes(metadata.uid)
@@ -95,7 +95,7 @@ function statusWith(tally: Tally, base: JobStatus, { succeeded, failed, uncounte
   }
 }
 
-/** How the Job is called when it is over for good. */
+/** Maps each interim condition to its terminal condition. */
 const FINAL: Readonly<Record<string, string>> = { SuccessCriteriaMet: 'Complete', FailureTarget: 'Failed' }
 
 const isEmpty = ({ succeeded = [], failed = [] }: Uncounted): boolean => succeeded.length + failed.length === 0
@@ -116,7 +116,7 @@ const farewell = ({ job }: Tally, { type, reason, message }: Verdict): AskTerms 
       : note(job, 'Warning', reason, message),
 })
 
-/** Whatever version the Job has by then: it was written in the step before. */
+/** An unconditional update, because the previous step changed the resourceVersion. */
 function overwrite(job: Job, status: JobStatus, terms?: AskTerms): Command {
   const { resourceVersion: _, ...metadata } = job.metadata
   return updateStatus(JOBS, { ...job, metadata, status } as Job, terms)
@@ -128,7 +128,7 @@ function withVerdict({ view }: Tally, status: JobStatus, verdict: Verdict | unde
   return { ...status, conditions: [...(status.conditions ?? []), conditionFor(verdict, 'True', view.now)] }
 }
 
-/** `base` is the status with everything that does not need counting. */
+/** `base` is the status apart from the counters. */
 export function count(
   tally: Tally,
   base: JobStatus,

@@ -1,6 +1,5 @@
 /**
- * What the failure of a Pod means, if the Job says more about it than a limit: nothing, one failure more, the end of its index, or the end of the
- * Job.
+ * Evaluates a Job's `podFailurePolicy` for a failed Pod: Ignore, Count, FailIndex or FailJob.
  *
  * Upstream: pkg/controller/job/pod_failure_policy.go
  */
@@ -15,7 +14,7 @@ import type {
 export interface Judged {
   readonly counts: boolean
   readonly failsIndex: boolean
-  /** Why the Job fails by this Pod. */
+  /** The failure message, if a FailJob rule matched. */
   readonly failsJob: string | undefined
 }
 
@@ -30,7 +29,7 @@ const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status?.initContainerStatuses ?? []),
 ]
 
-/** What in the Pod a rule is about, in words; undefined when it is not about this Pod. */
+/** Describes how the rule matches the Pod. Undefined if it does not. */
 function matched({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Pod): string | undefined {
   const name = `${pod.metadata.namespace}/${pod.metadata.name}`
   if (onExitCodes) {

@@ -1,10 +1,14 @@
-/** What the parts of the Job controller ask of a Job and of its Pods. Upstream: pkg/controller/job/{job_controller,utils}.go */
+/**
+ * Predicates and condition helpers for Jobs and their Pods.
+ *
+ * Upstream: pkg/controller/job/{job_controller,utils}.go
+ */
 import type { Job, JobCondition, JobStatus, Pod } from '../../api/types.generated.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 
 export const JOBS = 'jobs.batch'
 
-/** Keeps a Pod until the Job has counted it. */
+/** The finalizer that keeps a Pod until the Job has counted it. */
 export const TRACKING = 'batch.kubernetes.io/job-tracking'
 
 export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(TRACKING) ?? false
@@ -13,10 +17,10 @@ export const isIndexed = ({ spec }: Job): boolean => spec.completionMode === 'In
 
 export const isSuspended = ({ spec }: Job): boolean => spec.suspend === true
 
-/** A Pod that was told to stop is replaced only when it has stopped. */
+/** A terminating Pod is replaced only once it has failed. */
 export const replacesOnlyFailed = ({ spec }: Job): boolean => spec.podReplacementPolicy === 'Failed'
 
-/** Deleted Pods count as failed where nobody waits for their end, because they may never tell of it. */
+/** Otherwise a deleted Pod counts as failed, because it may never reach a terminal phase. */
 export const isFailedPod = (job: Job, { metadata, status }: Pod): boolean =>
   status?.phase === 'Failed' ||
   (!replacesOnlyFailed(job) && metadata.deletionTimestamp !== undefined && status?.phase !== 'Succeeded')
@@ -29,7 +33,7 @@ export const isTrue = (status: JobStatus | undefined, type: string): boolean =>
 
 export const isFinishedJob = ({ status }: Job): boolean => isTrue(status, 'Complete') || isTrue(status, 'Failed')
 
-/** Why a Job ends, or is in some state. */
+/** A Job condition without its status and timestamps. */
 export interface Verdict {
   readonly type: string
   readonly reason: string
@@ -41,7 +45,7 @@ export function conditionFor({ type, reason, message }: Verdict, status: 'True' 
   return { type, status, lastProbeTime: at, lastTransitionTime: at, reason, message }
 }
 
-/** The conditions with this one, in its place if there was one of its type. */
+/** Replaces the condition of the same type, or appends it. */
 export function withCondition(conditions: readonly JobCondition[], condition: JobCondition): readonly JobCondition[] {
   const at = conditions.findIndex(({ type }) => type === condition.type)
   return at < 0 ? [...conditions, condition] : conditions.with(at, condition)

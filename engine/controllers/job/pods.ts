@@ -1,5 +1,5 @@
 /**
- * Makes and removes the Pods of a Job: as many at once as it allows, and never more than there is left to do.
+ * Creates and deletes a Job's Pods, within `parallelism` and the remaining `completions`.
  *
  * Upstream: pkg/controller/job/job_controller.go (manageJob)
  */
@@ -15,13 +15,13 @@ import { endOfPod, pauseLeft } from './backoff.ts'
 import { isIndexed, isSuspended, replacesOnlyFailed, TRACKING } from './job.ts'
 import { failureNotes, failuresOf, indexIn, isReady, isTerminating, type Tally } from './tally.ts'
 
-/** What is done about the Pods, and how the Job stands when it is done. */
+/** The Pod commands, and the Job's counts after they are applied. */
 export interface Management {
   readonly commands: readonly Command[]
   readonly active: number
   readonly ready: number
   readonly terminating: number
-  /** Until Pods may be made again. */
+  /** The remaining backoff before Pods may be created. */
   readonly wait?: Millis
 }
 
@@ -48,7 +48,7 @@ function without(tally: Tally, pods: readonly Pod[], commands: readonly Command[
   }
 }
 
-/** Pods that are no longer needed, before the Job has counted them. */
+/** Deletes excess Pods, removing their finalizers first so that they are not counted. */
 const dismissed = (tally: Tally, pods: readonly Pod[]): Management =>
   without(
     tally,
@@ -56,7 +56,7 @@ const dismissed = (tally: Tally, pods: readonly Pod[]): Management =>
     pods.flatMap((pod) => [release(pod, REMOVALS), deletion(tally.job, pod)]),
   )
 
-/** The Job is over: nobody goes on working. */
+/** Deletes all active Pods of a finishing Job. */
 export const endAll = (tally: Tally): Management =>
   without(
     tally,
@@ -64,12 +64,10 @@ export const endAll = (tally: Tally): Management =>
     tally.active.map((pod) => deletion(tally.job, pod)),
   )
 
-// ---- too many ----
-
 const leastWorth = ({ view }: Tally, pods: readonly Pod[], count: number): readonly Pod[] =>
   chooseVictims(pods as readonly PodState[], [], count, view.now, view.draw) as readonly Pod[]
 
-/** Pods without a valid index, and all but one of each index. */
+/** Pods without a valid index, and duplicates of an index. */
 function redundant(tally: Tally): readonly Pod[] {
   const { job, active } = tally
   if (!isIndexed(job)) return []
@@ -90,11 +88,9 @@ function superfluous(tally: Tally, wanted: number): readonly Pod[] {
   return more > 0 ? [...first, ...leastWorth(tally, rest, more)] : first
 }
 
-// ---- too few ----
-
 const OWN_INDEX = 'JOB_COMPLETION_INDEX'
 
-/** Each container of an Indexed Job is told its index. */
+/** Injects JOB_COMPLETION_INDEX into a container of an Indexed Job. */
 function knowingIndex(container: Container): Container {
   if (container.env?.some(({ name }) => name === OWN_INDEX)) return container
   const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${INDEX}']` } }
@@ -141,7 +137,7 @@ function podOf({ job, kept }: Tally, index: number | undefined): Record<string, 
   }
 }
 
-/** Pods are made in batches that double as long as all goes well. */
+/** Creates Pods in slow-start batches. */
 function creations(
   tally: Tally,
   indexes: readonly (number | undefined)[],
@@ -158,7 +154,7 @@ function creations(
   )
 }
 
-/** The indexes that come next. */
+/** The first pending indexes. */
 function nextIndexes({ job, pods, active, succeededIndexes, failedIndexes }: Tally, count: number): readonly number[] {
   const busy = replacesOnlyFailed(job) ? [...active, ...pods.filter(isTerminating)] : active
   const taken = withIndexes(
@@ -168,7 +164,7 @@ function nextIndexes({ job, pods, active, succeededIndexes, failedIndexes }: Tal
   return freeIndexes(allIndexes(succeededIndexes, failedIndexes ?? [], taken), count, job.spec.completions ?? 0)
 }
 
-/** How long an index that has failed waits by itself. */
+/** The remaining per-index backoff. */
 function pauseOfIndex({ kept, view }: Tally, index: number): Millis {
   const pod = kept.get(index)
   return pod ? pauseLeft({ count: failuresOf(pod) + 1, last: endOfPod(pod) }, view.now) : 0
@@ -194,14 +190,14 @@ function makeMore(tally: Tally, count: number, refused: Refused): Management {
   return { ...unchanged, commands: creations(tally, now, refused(unchanged)), active: tally.active.length + now.length }
 }
 
-/** How many Pods shall be at work. */
+/** The desired number of active Pods. */
 function wantedPods({ job, succeeded, active }: Tally): number {
   const { completions, parallelism = 1 } = job.spec
   if (completions === undefined) return succeeded > 0 ? active.length : parallelism
   return Math.max(0, Math.min(completions - succeeded, parallelism))
 }
 
-/** What is done when Pods are refused, and the Job stands as it stood. */
+/** Builds the commands to run if Pod creation fails. */
 export type Refused = (unchanged: Management) => readonly Command[]
 
 export function manage(tally: Tally, refused: Refused): Management {

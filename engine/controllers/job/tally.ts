@@ -1,7 +1,6 @@
 /**
- * How a Job stands: which of its Pods work, and how many have succeeded and failed. A Pod that has ended is counted once and for all, in three
- * steps that may each be the last before a crash: its uid is written down as uncounted, its finalizer is removed, and then the count goes up and the
- * uid goes.
+ * The state of one Job sync: its active Pods, and its succeeded and failed counts, including Pods that the status does
+ * not count yet.
  *
  * Upstream: pkg/controller/job/job_controller.go
  */
@@ -28,14 +27,14 @@ export interface Tally {
   readonly active: readonly Pod[]
   readonly ready: number
   readonly terminating: number
-  /** With those that are not in the status yet. */
+  /** Includes Pods that are not in the status yet. */
   readonly succeeded: number
   readonly failed: number
-  /** Of an Indexed Job. */
+  /** Only for Indexed Jobs. */
   readonly succeededIndexes: Indexes
-  /** Of an Indexed Job that limits the failures of each index. */
+  /** Only with `backoffLimitPerIndex`. */
   readonly failedIndexes: Indexes | undefined
-  /** Failed Pods that are kept until the next Pod of their index knows how often it failed. */
+  /** Failed Pods that keep their finalizer until a replacement carries their index's failure count. */
   readonly kept: ReadonlyMap<number, Pod>
   readonly setbacks: Setbacks | undefined
 }
@@ -46,7 +45,7 @@ export const isReady = (pod: Pod): boolean => isPodReady(stateOf(pod))
 
 export const isTerminating = (pod: Pod): boolean => isPodTerminating(stateOf(pod))
 
-/** Pods beyond the completions, or without an index, count for nothing. */
+/** Undefined if the Pod has no index, or one beyond `completions`. */
 export const indexIn = ({ spec }: Job, pod: Pod): number | undefined => indexOf(pod, spec.completions ?? 0)
 
 const isCounted = (job: Job, pod: Pod): boolean => !isIndexed(job) || indexIn(job, pod) !== undefined
@@ -56,7 +55,7 @@ const IGNORED_FAILURES = 'batch.kubernetes.io/job-index-ignored-failure-count'
 
 const countIn = ({ metadata }: Pod, annotation: string): number => Number(metadata.annotations?.[annotation] ?? 0) || 0
 
-/** The notes on the next Pod of an index: how often it has failed so far. */
+/** The failure count annotations for the next Pod of an index. */
 export function failureNotes(job: Job, before: Pod | undefined): Readonly<Record<string, string>> {
   if (!before) return { [FAILURES]: '0' }
   const { counts } = judge(job, before)

@@ -1,5 +1,6 @@
 /**
- * Whether a Job is over, and why: by its Pods, by its own policies, by a limit, or by the time it took.
+ * Decides whether a Job has finished and why: completions, its failure or success policy, backoff limits or the active
+ * deadline.
  *
  * Upstream: pkg/controller/job/{job_controller,success_policy}.go
  */
@@ -10,12 +11,12 @@ import { judge } from './failure-policy.ts'
 import { conditionIn, isFailedPod, isSuspended, isTrue, type Verdict } from './job.ts'
 import type { Tally } from './tally.ts'
 
-/** The Job will have failed when its last Pod is gone. */
+/** FailureTarget: the Job becomes Failed once its Pods have terminated. */
 const failing = (reason: string, message: string): Verdict => ({ type: 'FailureTarget', reason, message })
 
 const succeeding = (reason: string, message: string): Verdict => ({ type: 'SuccessCriteriaMet', reason, message })
 
-/** What was decided before stays. */
+/** An existing interim condition is final. */
 function decided({ status }: Job): Verdict | undefined {
   const type = ['SuccessCriteriaMet', 'FailureTarget'].find((one) => isTrue(status, one))
   if (!type) return undefined
@@ -33,7 +34,7 @@ function byFailurePolicy(job: Job, pods: readonly Pod[]): Verdict | undefined {
 
 const IN_PROGRESS = ['Running', 'Pending']
 
-/** Containers that start again in their Pod count as failures too. */
+/** With `restartPolicy: OnFailure`, container restarts count toward the backoff limit. */
 function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   if (spec.template.spec?.restartPolicy !== 'OnFailure') return false
   const limit = spec.backoffLimit ?? 6
@@ -44,7 +45,7 @@ function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   return limit === 0 ? restarts > 0 : restarts >= limit
 }
 
-/** How long until the Job has been active for too long; undefined when it may take any time. */
+/** The time until `activeDeadlineSeconds` expires. Undefined if there is no deadline. */
 export function deadlineIn({ spec, status }: Job, now: Millis): Millis | undefined {
   if (spec.activeDeadlineSeconds === undefined || !status?.startTime) return undefined
   return instantOf(status.startTime)! + seconds(spec.activeDeadlineSeconds) - now
@@ -82,7 +83,7 @@ function bySuccessPolicy({ job, succeededIndexes }: Tally): Verdict | undefined 
   return index < 0 ? undefined : succeeding('SuccessPolicy', `Matched rules at index ${index}`)
 }
 
-/** Why no Pod shall go on; undefined while the Job goes on. */
+/** The condition that stops the Job early, if any. */
 export const verdictOn = (tally: Tally): Verdict | undefined =>
   decided(tally.job) ??
   byFailurePolicy(tally.job, tally.pods) ??
@@ -90,7 +91,7 @@ export const verdictOn = (tally: Tally): Verdict | undefined =>
   byFailedIndexes(tally) ??
   bySuccessPolicy(tally)
 
-/** Everything that was asked for is done. A Job that does not say how much that is has done it with its first success. */
+/** A Job without `completions` is complete after its first success. */
 export function completion({ job, succeeded }: Tally, active: number): Verdict | undefined {
   const { completions } = job.spec
   const isDone = active === 0 && (completions === undefined ? succeeded > 0 : succeeded >= completions)

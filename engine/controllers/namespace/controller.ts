@@ -1,9 +1,9 @@
 /**
- * Empties a namespace that is being deleted: its Pods first, then everything else, again every few seconds until nothing is left. Its
- * conditions say what is still there and what holds it; when nothing is, the namespace itself may go.
+ * The namespace controller deletes the content of a Terminating namespace, Pods first. It reports remaining resources
+ * and finalizers in the conditions, and finalizes the namespace once it is empty.
  *
  * Upstream: pkg/controller/namespace
- * Left out: content that cannot be deleted is tried again, but not told in NamespaceDeletionContentFailure.
+ * Left out: reporting deletion errors in NamespaceDeletionContentFailure. They are only retried.
  */
 import { isDeleting, type Key, type KubeObject, type ResourceName } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
@@ -28,15 +28,15 @@ interface Namespace extends KubeObject {
 
 const FINALIZER = 'kubernetes'
 
-/** So long after each change of the namespace it is looked at, for other servers to have heard of it too. */
+/** Upstream waits this long after a namespace event, so that all API servers have observed it. */
 const DELAY: Millis = seconds(5)
 
-/** How long it may take until a finalizer has gone. */
+/** The estimated time for finalizers to complete. */
 const FINALIZER_SECONDS = 15
 
 const ONCE: ReadonlySet<ResourceName> = new Set(['pods', 'events.events.k8s.io'])
 
-/** Everything in namespaces that is built in, but Pods, which come first. Events are served twice and stored once. */
+/** The built-in namespaced resources, except Pods, which are deleted first, and the second API for Events. */
 const BUILT_IN: readonly ResourceName[] = [
   ...new Set(
     allServed()
@@ -46,9 +46,7 @@ const BUILT_IN: readonly ResourceName[] = [
   ),
 ]
 
-// ---- conditions ----
-
-/** In the order in which they are listed; what each says when all is well. */
+/** The conditions in order, with their reason and message when there is no problem. */
 const WELL: readonly (readonly [type: string, reason: string, message: string])[] = [
   ['NamespaceDeletionDiscoveryFailure', 'ResourcesDiscovered', 'All resources successfully discovered'],
   ['NamespaceDeletionGroupVersionParsingFailure', 'ParsedGroupVersions', 'All legacy kube types successfully parsed'],
@@ -61,7 +59,7 @@ const WELL: readonly (readonly [type: string, reason: string, message: string])[
   ['NamespaceFinalizersRemaining', 'ContentHasNoFinalizers', 'All content-preserving finalizers finished'],
 ]
 
-/** What is left, as the conditions tell it; by the type of the condition. */
+/** The failing conditions, by type. */
 type Trouble = Readonly<Record<string, { readonly reason: string; readonly message: string }>>
 
 function conditionsWith(old: readonly Condition[], trouble: Trouble, now: Millis): readonly Condition[] {
@@ -110,7 +108,7 @@ function count(view: View, namespace: string): Remaining {
   return { resources, finalizers }
 }
 
-/** `configmaps.`, `deployments.apps`: with a dot even where there is no group. */
+/** `configmaps.`, `deployments.apps`: upstream prints the dot even for the core group. */
 const dotted = (resource: ResourceName): string => (resource.includes('.') ? resource : `${resource}.`)
 
 function troubleOf({ resources, finalizers }: Remaining): Trouble {
@@ -132,9 +130,7 @@ function troubleOf({ resources, finalizers }: Remaining): Trouble {
   }
 }
 
-// ---- one look ----
-
-/** What is kept between looks: when to go on, or that it goes on now. */
+/** State between syncs: when to resume, or that deletion is in progress. */
 type Memory = { readonly due: Millis } | { readonly emptying: true } | undefined
 
 const remember = (value: Memory): Command => ({ do: 'remember', value })
@@ -154,13 +150,12 @@ const emptying = (resources: readonly ResourceName[], namespace: string): readon
   { do: 'lookAgain', after: 0 },
 ]
 
-/** Looks again after `wait`. */
 const wait = (view: View, after: Millis): readonly Command[] => [
   remember({ due: view.now + after }),
   { do: 'lookAgain', after },
 ]
 
-/** The status, if it has changed. */
+/** Updates the conditions if they changed. */
 function report(view: View, namespace: Namespace, trouble: Trouble): readonly Command[] {
   const old = namespace.status?.conditions ?? []
   const conditions = conditionsWith(old, trouble, view.now)
@@ -168,11 +163,14 @@ function report(view: View, namespace: Namespace, trouble: Trouble): readonly Co
   return [updateStatus('namespaces', { ...namespace, status: { ...namespace.status, conditions } } as Namespace)]
 }
 
-/** Upstream looks again after half the time that what is left may take, or after a change of the namespace, which its status is. */
+/** Upstream requeues after half the estimate, or after the event delay if it updated the status. */
 const waitFor = (view: View, reported: readonly Command[], estimate: number): readonly Command[] =>
   wait(view, reported.length > 0 ? DELAY : seconds(Math.floor(estimate / 2) + 1))
 
-/** Nothing is left to wait for: the namespace may go. Whatever version its status has made of it meanwhile. */
+/**
+ * Removes the `kubernetes` finalizer. The update is unconditional, because the status update changed the
+ * resourceVersion.
+ */
 function finalize(namespace: Namespace): Command {
   const { resourceVersion: _, ...metadata } = namespace.metadata
   const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== FINALIZER)

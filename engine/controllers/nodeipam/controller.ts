@@ -1,10 +1,10 @@
 /**
- * Each node gets a range of addresses for its Pods: the next free /24 of the cluster's range, going round, so that a range is not used
- * again at once after its node has gone.
+ * The node IPAM controller assigns each node the next free /24 as its Pod CIDR. Allocation is round-robin, so a
+ * released CIDR is not reused immediately.
  *
  * Upstream: pkg/controller/nodeipam/ipam/range_allocator.go, pkg/controller/nodeipam/ipam/cidrset
- * Left out: IPv6, other sizes than /24; ranges beyond 10.244.0.0/16 (256 nodes) go on in 10.245.0.0 and upwards, and then from 10.112.0.0,
- * behind the addresses of Services.
+ * Left out: IPv6, mask sizes other than /24, and exhausting 10.244.0.0/16. After 256 nodes, allocation continues at
+ * 10.245.0.0, and then at 10.112.0.0, above the Service CIDR.
  */
 import { isDeleting, type Key } from '../../api/object.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
@@ -22,10 +22,10 @@ function rangeOf(number: number): string {
   return `10.${second <= LAST ? second : second - LAST - 1 + BEHIND_SERVICES}.${number & 255}.0/24`
 }
 
-/** All nodes are one piece of work, because what is kept is where to go on. */
+/** All nodes share one queue key, because they share the allocation cursor. */
 const ALL: Key = 'nodes'
 
-/** Going on from `start`, the first that no node has; undefined when all are taken. */
+/** The first free CIDR from `start`. Undefined if all are in use. */
 function nextFree(taken: readonly Pick<ReadonlySet<string>, 'has'>[], start: number): number | undefined {
   for (let i = 0; i < RANGES; i++) {
     const number = (start + i) % RANGES
@@ -40,9 +40,9 @@ function assign(node: Node, podCIDR: string): Command {
 }
 
 interface Ranges {
-  /** How many nodes have a range: one, unless somebody gave it to another by hand. */
+  /** The number of nodes that use each CIDR. It exceeds one only after manual assignment. */
   readonly taken: Map<string, number>
-  /** Nodes without one, by name. */
+  /** Nodes without a CIDR, by name. */
   readonly waiting: Map<Key, Node>
 }
 

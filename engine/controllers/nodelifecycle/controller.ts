@@ -1,12 +1,13 @@
 /**
- * Watches over nodes. One that has not been heard of for fifty seconds is unknown: its Pods no longer count as ready, nothing new comes
- * to it, and what it runs is driven away; slowly, zone by zone, and not at all while no node is well, because then
- * it is more likely the network than the nodes.
+ * The node lifecycle controller. After 50 seconds without a heartbeat, it sets a node's conditions to Unknown, marks
+ * its Pods not ready, and taints it. NoExecute taints are rate-limited per zone, and not applied while no node is
+ * Ready, which suggests a network partition.
+ * A Lease without `renewTime` counts as continuously renewed, and the time is written when renewal stops. A node
+ * without a Lease has had no heartbeat since its creation.
  *
  * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go
- * Left out: the round every five seconds (what is due is done when it is due); zones of more than fifty nodes that are half lost.
- * A Lease without `renewTime` counts as being renewed all the time; whoever stops renewing it writes when it last was. Of a node without
- * a Lease nothing was heard since it was made.
+ * Left out: the five-second monitor period (timers fire exactly when due), and the reduced eviction rate for large,
+ * partially disrupted zones.
  */
 
 import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
@@ -26,13 +27,11 @@ import { patch, record } from '../ask.ts'
 import { goSilent } from './silence.ts'
 import { lacksEvictingTaint, schedulingTaints, startEvicting, stopEvicting } from './taints.ts'
 
-/** So long may a node be silent. */
+/** `--node-monitor-grace-period`. */
 const GRACE: Millis = seconds(50)
 
-/** One node of a zone every ten seconds. */
+/** `--node-eviction-rate`: one node per zone every ten seconds. */
 const EVICTION_INTERVAL: Millis = seconds(10)
-
-// ---- silence ----
 
 function lastHeard(view: View, node: Node): Millis | undefined {
   const lease = view.get<NodeLease>(LEASES, keyFor(LEASE_NAMESPACE, node.metadata.name))
@@ -40,9 +39,7 @@ function lastHeard(view: View, node: Node): Millis | undefined {
   return time === undefined ? undefined : instantOf(time)
 }
 
-// ---- labels ----
-
-/** The older name of a label follows the newer. */
+/** Each deprecated beta label is kept equal to its stable label. */
 const FOLLOWING = [
   ['kubernetes.io/os', 'beta.kubernetes.io/os'],
   ['kubernetes.io/arch', 'beta.kubernetes.io/arch'],
@@ -58,11 +55,9 @@ function followLabels(node: Node): readonly Command[] {
   return Object.keys(labels).length > 0 ? [patch('nodes', node, 'strategic', { metadata: { labels } })] : []
 }
 
-// ---- one node ----
-
 interface Known {
   readonly uid: string
-  /** When it was first looked at. Who begins cannot know how long others have been silent. */
+  /** When the controller first observed the node. The grace period never starts earlier. */
   readonly since: Millis
 }
 
@@ -105,14 +100,12 @@ function reconcileNode(view: View, key: Key, known: Known | undefined): readonly
   ]
 }
 
-// ---- what a node bears ----
-
 const MARKS = 'marks/'
 
-/** While others write to a new node, it refuses its taints, which are put on after a back-off. */
+/** Taint updates on a new node conflict with other writers upstream, so they are applied after a backoff. */
 const TAINT_BACKOFF: Millis = 200
 
-/** Labels and the taints that keep new Pods away. They are put on beside everything else. `due` is when a back-off ends. */
+/** Reconciles labels and NoSchedule taints, under a separate queue key. `due` is the end of the backoff. */
 function reconcileMarks(view: View, name: string, due: Millis | undefined): readonly Command[] {
   const node = view.get<Node>('nodes', name)
   if (!node) return due === undefined ? [] : [{ do: 'remember', value: undefined }]
@@ -125,14 +118,12 @@ function reconcileMarks(view: View, name: string, due: Millis | undefined): read
     : [...labels, taints]
 }
 
-// ---- one zone ----
-
 const ZONE = 'zone/'
 
 interface Health {
-  /** How many nodes are ready. While none is, nobody is driven away. */
+  /** The number of Ready nodes. No NoExecute taints are added while it is zero. */
   ready: number
-  /** Nodes that still lack the taint that drives Pods away, by zone and name. */
+  /** Nodes that still need a NoExecute taint, by zone and name. */
   readonly waiting: Map<string, Map<string, Node>>
 }
 
@@ -154,7 +145,7 @@ const healthOfNodes = tallying<Node, Health>(
   },
 )
 
-/** Nodes fall silent at one time, and who is first is chance. */
+/** Nodes that fail at the same time are tainted in random order. */
 function firstInLine(view: View, nodes: readonly Node[]): Node {
   let [first, place] = [nodes[0]!, 1]
   if (nodes.length < 2) return first
@@ -165,7 +156,7 @@ function firstInLine(view: View, nodes: readonly Node[]): Node {
   return first
 }
 
-/** Puts the taint that drives Pods away on one node of the zone after another. */
+/** Adds NoExecute taints to a zone's nodes, one per interval. */
 function reconcileZone(view: View, zone: string, last: Millis | undefined): readonly Command[] {
   const health = healthOfNodes(view)
   const waiting = [...(health.waiting.get(zone)?.values() ?? [])]
@@ -183,13 +174,14 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   return reconcileNode(view, key, memory as Known | undefined)
 }
 
-// ---- when to look ----
-
-/** The zones in which nodes wait for the taint. */
+/** The zones with nodes that still need a taint. */
 const waitingZones = (view: View): readonly Key[] =>
   [...healthOfNodes(view).waiting.keys()].sort().map((zone) => ZONE + zone)
 
-/** A node that is not ready is its zone's business; one that becomes ready may end a hold for every zone. */
+/**
+ * A node that is not Ready enqueues its zone. A node that becomes Ready enqueues all waiting zones, because it may end
+ * a full disruption.
+ */
 function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] {
   const [old, now] = [before as Node | undefined, after as Node | undefined]
   const keys = [key, `${MARKS}${key}`]

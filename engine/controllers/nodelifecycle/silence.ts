@@ -1,6 +1,6 @@
 /**
- * What is done about a node that cannot be relied on any more: its conditions become unknown, its Pods no longer count as ready, and whoever
- * looks at them is told.
+ * Handles a node whose heartbeats have stopped: sets its conditions to Unknown, marks its Pods not ready, and records
+ * NodeNotReady Events.
  *
  * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go, pkg/controller/util/node/controller_utils.go
  */
@@ -30,7 +30,6 @@ function unknown(old: NodeCondition | undefined, type: string, node: Node, now: 
   return { ...old, status: 'Unknown', reason: 'NodeStatusUnknown', message, lastTransitionTime: timestamp(now) }
 }
 
-/** The node's conditions when nobody can tell them any more. */
 function silenced(node: Node, now: Millis): Node {
   const old = node.status?.conditions ?? []
   const known = old.map((condition) =>
@@ -49,7 +48,6 @@ function unready(pod: Pod, now: Millis): Pod {
   return { ...pod, status: { ...pod.status, conditions } }
 }
 
-/** Nobody can say that they are ready, so they are not. */
 function markPods(view: View, name: string): readonly Command[] {
   return view.by<Pod>('pods', 'node', name).flatMap((pod): readonly Command[] => {
     if (conditionOf(pod, 'Ready')?.status !== 'True') return []

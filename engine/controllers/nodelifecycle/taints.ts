@@ -1,7 +1,9 @@
 /**
- * What a node's conditions say, said again as taints: so the scheduler, and those who evict, need to look at one thing only.
+ * Translates node conditions to NoSchedule and NoExecute taints, which the scheduler and the taint eviction controller
+ * act on.
  *
- * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (doNoScheduleTaintingPass, doNoExecuteTaintingPass)
+ * Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (doNoScheduleTaintingPass,
+ * doNoExecuteTaintingPass)
  */
 import type { Command } from '../../client/controller.ts'
 import { NOT_READY, type Node, readiness, type Taint, taintsOf, UNREACHABLE } from '../../kinds/core/node/node.ts'
@@ -9,7 +11,7 @@ import { remembered } from '../../std/remembered.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { patch } from '../ask.ts'
 
-/** Condition and status → the taint that says so. */
+/** The NoSchedule taint for each condition and status. */
 const SCHEDULING: readonly (readonly [type: string, status: string, key: string])[] = [
   ['Ready', 'False', NOT_READY],
   ['Ready', 'Unknown', UNREACHABLE],
@@ -31,7 +33,7 @@ function wantedKeys({ spec, status }: Node): ReadonlySet<string> {
   return wanted
 }
 
-/** The version makes sure that nobody else has put on a taint meanwhile. */
+/** The resourceVersion guards against concurrent taint changes. */
 function write(node: Node, taints: readonly Taint[]): Command {
   const { resourceVersion } = node.metadata
   return patch('nodes', node, 'strategic', {
@@ -43,7 +45,7 @@ function write(node: Node, taints: readonly Taint[]): Command {
 const sameKeys = (taints: readonly Taint[], keys: ReadonlySet<string>): boolean =>
   taints.length === keys.size && taints.every(({ key }) => keys.has(key))
 
-/** The taints that keep new Pods away, put on and taken off; undefined when they are right. */
+/** Reconciles the NoSchedule taints. Returns undefined if they are up to date. */
 export function schedulingTaints(node: Node, now: Millis): Command | undefined {
   const wanted = wantedKeys(node)
   const isOurs = ({ key, effect }: Taint) => effect === 'NoSchedule' && OURS.has(key)
@@ -55,7 +57,7 @@ export function schedulingTaints(node: Node, now: Millis): Command | undefined {
   return write(node, [...kept, ...missing.map((key) => ({ key, effect: 'NoSchedule', timeAdded }))])
 }
 
-/** The taint that drives Pods away from a node in this state; undefined for one that is ready. */
+/** The NoExecute taint key for the node's Ready status. Undefined if it is Ready. */
 export function evictingKey(node: Node): string | undefined {
   const status = readiness(node)?.status
   if (status === 'Unknown') return UNREACHABLE
@@ -71,13 +73,13 @@ export const lacksEvictingTaint = remembered((node: Node): boolean => {
   return key !== undefined && !taintsOf(node).some((taint) => isEvicting(taint) && taint.key === key)
 })
 
-/** Puts on the taint that drives Pods away, in place of another such. */
+/** Adds the NoExecute taint, replacing the other one if present. */
 export function startEvicting(node: Node, now: Millis): Command {
   const others = taintsOf(node).filter((taint) => !isEvicting(taint))
   return write(node, [...others, { key: evictingKey(node)!, effect: 'NoExecute', timeAdded: timestamp(now) }])
 }
 
-/** Takes it off a node that is ready again; undefined when there is none. */
+/** Removes the NoExecute taint from a Ready node. Returns undefined if there is none. */
 export function stopEvicting(node: Node): Command | undefined {
   if (readiness(node)?.status !== 'True' || !taintsOf(node).some(isEvicting)) return undefined
   return write(

@@ -1,25 +1,24 @@
 /**
- * Keeps the number of Pods from jumping about: of what was advised lately the calmest counts, and in any period no more come or go than the
- * autoscaler's policies allow.
+ * HorizontalPodAutoscaler scaling behavior: stabilization windows, and the policies that limit the rate of scaling.
  *
  * Upstream: pkg/controller/podautoscaler/horizontal.go (normalizeDesiredReplicas…)
  */
 import type { HorizontalPodAutoscalerSpec, HPAScalingPolicy, HPAScalingRules } from '../../api/types.generated.ts'
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 
-/** A number of replicas that the metrics asked for. */
+/** A replica count that the metrics recommended. */
 export interface Advice {
   readonly replicas: number
   readonly at: Millis
 }
 
-/** Replicas that were added, or taken away where it is less than nothing. */
+/** A past change in replicas. Negative for a scale-down. */
 export interface Step {
   readonly change: number
   readonly at: Millis
 }
 
-/** What is kept of what was. */
+/** Recent recommendations (`advice`) and scale events (`steps`). */
 export interface Past {
   readonly advice: readonly Advice[]
   readonly steps: readonly Step[]
@@ -31,14 +30,14 @@ export interface Wish {
   readonly replicas: number
 }
 
-/** What it comes to, and what is said of it. */
+/** A replica count, with the reason and message for its condition. */
 export interface Verdict {
   readonly replicas: number
   readonly reason: string
   readonly message: string
 }
 
-/** How long an autoscaler that does not say so itself remembers higher numbers. */
+/** The default scale-down stabilization window. */
 const USUAL_CALM = minutes(5)
 
 const UP = {
@@ -59,7 +58,7 @@ const since = (advice: readonly Advice[], { now, replicas }: Wish, calm: Millis)
   ...advice.filter(({ at }) => at > now - calm).map((one) => one.replicas),
 ]
 
-/** The number nearest to the current one that was not contradicted lately. */
+/** Applies the stabilization windows to the recommendation. */
 export function calmed({ behavior }: HorizontalPodAutoscalerSpec, { advice }: Past, wish: Wish): Verdict {
   const { current, replicas } = wish
   const highest = Math.max(...since(advice, wish, calmOf(behavior?.scaleDown, USUAL_CALM)))
@@ -90,7 +89,7 @@ const WITHIN = { reason: 'DesiredWithinRange', message: 'the desired count is wi
 const changed = (steps: readonly Step[], from: Millis): number =>
   steps.reduce((sum, { at, change }) => (at > from ? sum + change : sum), 0)
 
-/** How far one policy lets it go, counted from where its period began. */
+/** The limit of one policy, relative to the replicas at the start of its period. */
 function reach({ type, value, periodSeconds }: HPAScalingPolicy, { steps }: Past, wish: Wish, direction: 1 | -1) {
   const start = wish.current - changed(steps, wish.now - seconds(periodSeconds))
   if (type === 'Pods') return start + direction * value
@@ -98,7 +97,7 @@ function reach({ type, value, periodSeconds }: HPAScalingPolicy, { steps }: Past
   return direction > 0 ? Math.ceil(share) : Math.trunc(share)
 }
 
-/** How far all policies together let it go. */
+/** Combines the policies according to `selectPolicy`. */
 function limitOf(rules: HPAScalingRules, past: Past, wish: Wish, direction: 1 | -1): number {
   const { selectPolicy, policies = [] } = rules
   if (selectPolicy === 'Disabled') return wish.current
@@ -108,7 +107,7 @@ function limitOf(rules: HPAScalingRules, past: Past, wish: Wish, direction: 1 | 
   return direction > 0 ? Math.max(farthest, wish.current) : Math.min(farthest, wish.current)
 }
 
-/** Without a behavior: twice as many at most, but four may always be. */
+/** Without `behavior`, the replicas may double, or grow to four. */
 const usualLimit = (current: number): number => Math.max(2 * current, 4)
 
 function limitedUp({ behavior, maxReplicas }: HorizontalPodAutoscalerSpec, past: Past, wish: Wish): Verdict {
@@ -125,17 +124,17 @@ function limitedDown({ behavior, minReplicas = 1 }: HorizontalPodAutoscalerSpec,
   return { ...(minReplicas < limit ? TOO_FAST_DOWN : TOO_FEW), replicas: least }
 }
 
-/** As many as there may be now. */
+/** Applies the rate limits, `minReplicas` and `maxReplicas`. */
 export function limited(spec: HorizontalPodAutoscalerSpec, past: Past, wish: Wish): Verdict {
   if (wish.replicas > wish.current) return limitedUp(spec, past, wish)
   if (wish.replicas < wish.current) return limitedDown(spec, past, wish)
   return { ...WITHIN, replicas: wish.replicas }
 }
 
-/** The longest period that a policy may have. */
+/** The maximum `periodSeconds` of a policy. */
 const LONGEST = minutes(30)
 
-/** What can still count is kept, with what is new. */
+/** Drops expired history and appends the new entries. */
 export function remembering(
   { behavior }: HorizontalPodAutoscalerSpec,
   { advice, steps }: Past,

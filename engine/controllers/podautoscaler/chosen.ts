@@ -1,5 +1,5 @@
 /**
- * The Pods that an autoscaler counts: those of its target, unless another autoscaler scales them, too.
+ * Selects the Pods of an autoscaler's target, and detects selectors that overlap with another autoscaler's.
  *
  * Upstream: pkg/controller/podautoscaler/horizontal.go (validateAndParseSelector)
  */
@@ -17,23 +17,23 @@ const isBefore = (one: Scaler, other: Scaler): boolean => {
   return a! < b!
 }
 
-/** Whether it has come so far as to ask whose Pods they are. */
+/** Whether the autoscaler has reached selector validation, which registers its selector. */
 const hasAsked = ({ status }: Scaler): boolean =>
   status?.conditions?.some(({ type }) => type === 'ScalingActive') ?? false
 
-/** Whoever is out of bounds is put right before anything is measured. */
+/** A target outside the replica bounds is rescaled before its selector is read. */
 function isWithin({ spec: { minReplicas = 1, maxReplicas } }: Scaler, { scale }: Target): boolean {
   const replicas = scale.spec?.replicas ?? 0
   return replicas >= minReplicas && replicas <= maxReplicas
 }
 
-/** Who asks for the first time does not know yet of those that came later. */
+/** Whether `other` has registered its selector by now. On its first sync, an autoscaler does not see newer ones. */
 function knows(one: Scaler, other: Scaler, target: Target): boolean {
   if (other.status?.conditions) return hasAsked(other) && (hasAsked(one) || isBefore(other, one))
   return isBefore(other, one) && isWithin(other, target)
 }
 
-/** Other autoscalers whose target makes one of these Pods. */
+/** Other autoscalers that select one of these Pods. */
 function rivals({ view, scaler }: Look, pods: readonly Pod[]): readonly HorizontalPodAutoscaler[] {
   const all = view.list<HorizontalPodAutoscaler>(AUTOSCALERS, scaler.metadata.namespace)
   return all.filter((other) => {
@@ -44,7 +44,7 @@ function rivals({ view, scaler }: Look, pods: readonly Pod[]): readonly Horizont
   })
 }
 
-/** They stand in a set. */
+/** Upstream lists them from a set, in random order. */
 function inAnyOrder({ view, scaler }: Look, keys: readonly Key[]): readonly Key[] {
   const drawn = keys.map((key) => ({ key, at: view.draw('rival', key, keyOf(scaler), view.now) }))
   return drawn.sort((a, b) => a.at - b.at).map(({ key }) => key)
@@ -55,7 +55,7 @@ export interface Chosen {
   readonly pods: readonly Pod[]
 }
 
-/** Why the metrics need not be looked at, which was said already. */
+/** The sync ends early. The condition and the Event are already recorded. */
 export interface Stopped {
   readonly look: Look
   readonly problem: Problem
@@ -65,7 +65,7 @@ function stopped(look: Look, reason: string, problem: Problem, message = problem
   return { look: withCondition(warning(look, event, problem), 'ScalingActive', false, reason, message), problem }
 }
 
-/** The Pods that are counted, unless somebody else scales them, too. */
+/** Returns the target's Pods, or fails if the selector is missing, invalid or ambiguous. */
 export function chosen(look: Look, { scale }: Target): Chosen | Stopped {
   const text = scale.status?.selector
   const missing = "the HPA target's scale is missing a selector"

@@ -1,6 +1,6 @@
 /**
- * Keeps as many Pods as the load asks for: every fifteen seconds it looks at what is measured, works out how many replicas would bring that
- * to its target, and writes the number into the Scale of whoever makes the Pods.
+ * The HorizontalPodAutoscaler controller. Every 15 seconds it reads the metrics, computes the desired replicas, and
+ * updates the target's scale subresource.
  *
  * Upstream: pkg/controller/podautoscaler/horizontal.go
  */
@@ -29,9 +29,9 @@ import { type Target, targetOf } from './target.ts'
 
 const USUAL_TOLERANCE = 0.1
 
-/** What is kept of an autoscaler between two looks. */
+/** Per-autoscaler state kept between syncs. */
 interface Memory {
-  /** When to look next: whoever comes earlier comes for one that was there before. */
+  /** The time of the next sync. An earlier wake-up is a leftover timer of a deleted autoscaler. */
   readonly due: Millis
   readonly past?: Past
 }
@@ -78,8 +78,6 @@ function rescale(look: Look, { resource, scale }: Target, change: Rescaling): Lo
   return settled({ ...numbered, status, past, commands: [...look.commands, ask] })
 }
 
-// ---- what the metrics ask for ----
-
 interface Advised {
   readonly look: Look
   readonly replicas: number
@@ -96,7 +94,7 @@ function tolerancesOf({ behavior }: HorizontalPodAutoscaler['spec']): Tolerances
 
 const UNKNOWN: MetricStatus = { type: '' }
 
-/** The greatest number that a metric asks for. One of which nothing is known stands in the way of going down, but not of going up. */
+/** The highest replica count that any metric proposes. An invalid metric blocks scaling down, but not up. */
 function advised(
   begun: Look,
   { scale }: Target,
@@ -154,8 +152,6 @@ function byMetrics(look: Look, target: Target, from: number): Look {
   return rescale(next, target, { from, to: verdict.replicas, why, metrics })
 }
 
-// ---- one look ----
-
 const OFF = 'scaling is disabled since the replica count of the target is zero'
 
 function scaled(look: Look, target: Target): Look {
@@ -169,7 +165,7 @@ function scaled(look: Look, target: Target): Look {
   return byMetrics(look, target, from)
 }
 
-/** A step that was refused was none. */
+/** Drops the last scale event if the scale update failed. */
 function whatBecame(past: Past, { spec, status }: HorizontalPodAutoscaler): Past {
   const isRefused = status?.conditions?.some(({ reason }) => reason === 'FailedUpdateScale')
   return isRefused && spec.behavior ? { ...past, steps: past.steps.slice(0, -1) } : past
@@ -193,7 +189,7 @@ function looked(view: View, scaler: HorizontalPodAutoscaler, past: Past | undefi
 
 const remember = (value: Memory | undefined): Command => ({ do: 'remember', value })
 
-/** A new autoscaler waits for its first turn like all others. */
+/** Only creation and deletion enqueue an autoscaler. Its first sync follows one period later. */
 const newOnes = ({ key, before, after }: Change): readonly Key[] => (before && after ? [] : [key])
 
 export const autoscalerLookingEvery = (period: Millis): Controller => ({

@@ -1,5 +1,5 @@
 /**
- * One look of an autoscaler: the status as it will be, and what is said and done on the way.
+ * The state of one HorizontalPodAutoscaler sync: the new status and the commands so far.
  *
  * Upstream: pkg/controller/podautoscaler/horizontal.go (setCondition, setStatus, updateStatusIfNeeded)
  */
@@ -27,7 +27,7 @@ export interface Look {
 
 export type ConditionType = 'AbleToScale' | 'ScalingActive' | 'ScalingLimited'
 
-/** The time is that of the last turn from yes to no or back. */
+/** `lastTransitionTime` changes only with the status. */
 export function withCondition(look: Look, type: ConditionType, isTrue: boolean, reason: string, message: string): Look {
   const conditions = look.status.conditions ?? []
   const before = conditions.find((one) => one.type === type)
@@ -43,7 +43,7 @@ export const warning = (look: Look, reason: string, message: string): Look => ({
   commands: [...look.commands, record(look.scaler, 'Warning', reason, message)],
 })
 
-/** None are as good as no list of them. */
+/** Treats absent and null `currentMetrics` as equal. */
 const withMetrics = (status: HorizontalPodAutoscalerStatus | undefined) => ({
   ...status,
   currentMetrics: status?.currentMetrics ?? null,
@@ -55,7 +55,7 @@ export function write({ scaler, status }: Look): readonly Command[] {
   return [updateStatus(AUTOSCALERS, { ...scaler, status } as HorizontalPodAutoscaler, { tolerate })]
 }
 
-/** In the order in which the fields are stored. */
+/** Builds the status with its fields in stored order. */
 export function withNumbers(
   look: Look,
   current: number,

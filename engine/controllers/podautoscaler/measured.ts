@@ -1,6 +1,6 @@
 /**
- * What is measured, as an autoscaler asks for it: of Pods by a metrics server, of anything else by whoever serves such metrics. Each sort
- * has an API of its own, answered behind the API server, and none of them has to be there.
+ * The autoscaler's client for the resource, custom and external metrics APIs. Each is an aggregated API that may not be
+ * installed.
  *
  * Upstream: pkg/controller/podautoscaler/metrics/client.go, staging/src/k8s.io/metrics/pkg/client
  */
@@ -11,18 +11,18 @@ import type { View } from '../../client/controller.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 
-/** Of one Pod, in thousandths. */
+/** One Pod's metric value, in milli-units. */
 export interface Sample {
   readonly milli: number
   readonly at: Millis
-  /** How long it was measured for. */
+  /** The measurement window. */
   readonly window: Millis
 }
 
-/** By the names of Pods. */
+/** By Pod name. */
 export type Samples = ReadonlyMap<string, Sample>
 
-/** Why there is nothing, in upstream's words. */
+/** An error message that matches upstream's. */
 export type Problem = string
 
 export const isProblem = (found: unknown): found is Problem => typeof found === 'string'
@@ -49,7 +49,7 @@ const WORDS: Readonly<Record<number, string>> = {
 
 const OTHER_WORDS = 'an error on the server ("unknown") has prevented the request from succeeding'
 
-/** `about`: what was asked for, which is said where the answer says nothing itself. */
+/** `resourceName` appears in the error if the response has no Status message. */
 function ask<Answer>(view: View, path: string, about: ResourceName): Answer | Problem {
   const { code, body } = view.answerTo?.(path) ?? { code: 404, body: undefined }
   if (isFailure(body)) return body.message ?? ''
@@ -81,7 +81,7 @@ function windowOf(text: string): Millis {
   return minutes(Number(minute)) + seconds(Number(second))
 }
 
-/** What all containers use together, or one of them; undefined where one that counts was not measured. */
+/** The usage of one container, or the sum of all. Undefined if a value is missing. */
 function usedBy({ containers }: PodMetrics, resource: string, container: string | undefined): number | undefined {
   const counted = container === undefined ? containers : containers.filter(({ name }) => name === container)
   const amounts = counted.map(({ usage }) => usage[resource])
@@ -110,7 +110,7 @@ export function resourceSamples(
 
 const CUSTOM = '/apis/custom.metrics.k8s.io/v1beta2'
 
-/** Nobody serves such metrics: known before anything is asked for. */
+/** Whether the custom metrics API is registered. */
 const hasCustom = (view: View): boolean =>
   view.get('apiservices.apiregistration.k8s.io', 'v1beta2.custom.metrics.k8s.io') !== undefined
 
@@ -135,7 +135,7 @@ export function podSamples(view: View, namespace: string, selector: string, metr
   )
 }
 
-/** `place`: `namespaces/shop/services/web`, or `namespaces/shop` for the namespace itself. */
+/** `objectPath` is `namespaces/shop/services/web`, or names the namespace itself. */
 export function objectValue(view: View, place: string, metric: Metric): number | Problem {
   if (!hasCustom(view)) return NO_CUSTOM
   const query = asQuery({ metricLabelSelector: textOf(metric.selector) })

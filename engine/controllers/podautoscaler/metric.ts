@@ -1,5 +1,5 @@
 /**
- * One metric of an autoscaler: what it asks to be measured, how many Pods that speaks for, and how it is told in the status.
+ * Evaluates one metric of an autoscaler: fetches it, proposes a replica count, and builds its status.
  *
  * Upstream: pkg/controller/podautoscaler/horizontal.go (computeStatusFor…)
  */
@@ -22,7 +22,7 @@ import {
 import { byAverage, byShare, byUtilization, byValue, type Circumstances, type Proposal } from './replicas.ts'
 import { kindsOf } from './target.ts'
 
-/** Everything that does not depend on the metric. */
+/** The inputs that all metrics share. */
 export interface Question {
   readonly view: View
   readonly namespace: string
@@ -32,12 +32,12 @@ export interface Question {
 
 export interface Answer {
   readonly replicas: number
-  /** By what the metric is called when it decides. */
+  /** The metric's name in conditions and Events. */
   readonly title: string
   readonly status: MetricStatus
 }
 
-/** `problem` stands in the condition and in an Event, `told` in what is said of all metrics together. */
+/** `problem` goes in the condition and the Event. `told` goes in the aggregate error. */
 export interface Failure {
   readonly reason: string
   readonly problem: Problem
@@ -52,7 +52,7 @@ const amountText = (milli: number): string => quantityText({ amount: milli, expo
 
 const averageOf = ({ milli }: Proposal): MetricValueStatus => ({ averageValue: amountText(milli) })
 
-/** Memory is told in whole bytes. */
+/** Memory is reported in whole bytes. */
 const usedOf = (resource: string, { milli, percent }: Proposal): MetricValueStatus => ({
   averageValue:
     resource === 'memory'
@@ -62,8 +62,6 @@ const usedOf = (resource: string, { milli, percent }: Proposal): MetricValueStat
 })
 
 const goText = ({ name, selector }: Metric): string => `${name}(${selector ? goSelector(selector) : 'nil'})`
-
-// ---- what containers use ----
 
 interface Resource {
   readonly name: string
@@ -103,8 +101,6 @@ function ofResource(question: Question, resource: Resource): Answer | Failure {
   return { replicas: found.replicas, title, status }
 }
 
-// ---- what Pods say of themselves ----
-
 function ofPods(question: Question, { metric, target }: NonNullable<MetricSpec['pods']>): Answer | Failure {
   const { view, namespace, selector, about } = question
   const samples = podSamples(view, namespace, selectorText(selector), metric)
@@ -115,9 +111,7 @@ function ofPods(question: Question, { metric, target }: NonNullable<MetricSpec['
   return { replicas: found.replicas, title: `pods metric ${metric.name}`, status }
 }
 
-// ---- what something else says ----
-
-/** By what is wanted of a value: so much in all, or so much for each Pod. */
+/** Dispatches on the target type, Value or AverageValue. */
 function byTarget(about: Circumstances, milli: number, { value, averageValue }: MetricTarget): Proposal | Problem {
   return averageValue === undefined
     ? byValue(about, milli, milliOf(value))
@@ -141,7 +135,7 @@ function ofObject(question: Question, source: ObjectSource): Answer | Failure {
   const isShared = target.averageValue !== undefined
   const milli = objectValue(question.view, placeOf(question, source), metric)
   const found = isProblem(milli)
-    ? // The words are in this order upstream, too.
+    ? // Upstream's message has its arguments in this order.
       `unable to get metric ${metric.name}: ${describedObject.kind} on ${question.namespace} ${describedObject.name}/${milli}`
     : byTarget(question.about, milli, target)
   if (isProblem(found)) {

@@ -1,6 +1,6 @@
 /**
- * How many Pods there should be, going by one metric: as many times more or fewer as what is measured is away from the target. Pods of
- * which too little is known are counted so that they never make the change greater.
+ * Computes the desired replicas for one metric, from the ratio of its value to the target. Unready Pods and Pods
+ * without metrics are counted conservatively, which dampens the change.
  *
  * Upstream: pkg/controller/podautoscaler/replica_calculator.go
  */
@@ -11,7 +11,7 @@ import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 import { isProblem, type Problem, type Sample, type Samples } from './measured.ts'
 
-/** How far from the target is near enough, by direction. */
+/** The tolerated deviation from the target, in each direction. */
 export interface Tolerances {
   readonly up: number
   readonly down: number
@@ -19,30 +19,30 @@ export interface Tolerances {
 
 export interface Proposal {
   readonly replicas: number
-  /** What is measured, in thousandths: of each Pod, or in all. */
+  /** The measured value in milli-units, per Pod or in total. */
   readonly milli: number
-  /** The share of what was requested. */
+  /** Utilization, as a percentage of requests. */
   readonly percent?: number
 }
 
-/** What a proposal is made from, whatever is measured. */
+/** The inputs that do not depend on the metric. */
 export interface Circumstances {
   readonly now: Millis
   readonly pods: readonly Pod[]
-  /** How many were asked for, and how many there are. */
+  /** `spec.replicas` of the target. `current` is its `status.replicas`. */
   readonly wanted: number
   readonly current: number
   readonly tolerances: Tolerances
 }
 
-/** So long a new Pod may be busy with starting. */
+/** `--horizontal-pod-autoscaler-cpu-initialization-period`. */
 const CPU_INITIALIZATION = minutes(5)
-/** Who was unready from the beginning and has not become ready within this time never was. */
+/** A Pod that became unready within this time of starting is treated as never ready. */
 const INITIAL_READINESS_DELAY = seconds(30)
 
 const isNear = (ratio: number, { up, down }: Tolerances): boolean => ratio >= 1 - down && ratio <= 1 + up
 
-/** Whether the processor time of a Pod says nothing yet of its load. */
+/** Whether the Pod's CPU sample is ignored because the Pod is still starting. */
 function isStarting(pod: Pod, { at, window }: Sample, now: Millis): boolean {
   const ready = conditionOf(pod, 'Ready')
   const started = instantOf(pod.status?.startTime ?? '')
@@ -54,7 +54,7 @@ function isStarting(pod: Pod, { at, window }: Sample, now: Millis): boolean {
 }
 
 interface Groups {
-  /** How many count with what was measured of them. */
+  /** The number of Pods whose samples count. */
   readonly ready: number
   readonly measured: Map<string, number>
   readonly unready: readonly string[]
@@ -78,7 +78,7 @@ function grouped(pods: readonly Pod[], samples: Samples, isProcessor: boolean, n
   return { ready, measured, unready, missing }
 }
 
-/** How what is measured stands to the target. */
+/** The measured value and its ratio to the target. */
 interface Use {
   readonly ratio: number
   readonly milli: number
@@ -90,7 +90,9 @@ type Measure = (measured: ReadonlyMap<string, number>) => Use | Problem
 const NOBODY_READY = 'did not receive metrics for targeted pods (pods might be unready)'
 const NO_PODS = 'no pods returned by selector while calculating replica count'
 
-/** Who is missing is taken to use as much as keeps the rest from going down, or nothing where they would go up. */
+/**
+ * Pods without metrics get the fallback value when scaling down. They and unready Pods count as zero when scaling up.
+ */
 function filledUp({ measured, unready, missing }: Groups, ratio: number, most: (name: string) => number) {
   const whole = new Map(measured)
   if (ratio !== 1) for (const name of missing) whole.set(name, ratio < 1 ? most(name) : 0)
@@ -122,7 +124,7 @@ function proposed(
 
 const sum = (amounts: Iterable<number>): number => [...amounts].reduce((total, amount) => total + amount, 0)
 
-/** So much for each Pod. */
+/** An AverageValue target for a per-Pod metric. */
 export function byAverage(
   about: Circumstances,
   samples: Samples,
@@ -139,7 +141,7 @@ export function byAverage(
   return proposed(about, groups, measure, () => target)
 }
 
-/** What a Pod requested, or one of its containers. */
+/** The request of a Pod, or of one of its containers. */
 function requestOf({ metadata, spec }: Pod, resource: string, container: string | undefined): number | Problem {
   const milliOf = (amount: unknown): number => milliValueOfQuantity(quantityOf(String(amount)))
   const ofPod = container === undefined ? spec.resources?.requests?.[resource] : undefined
@@ -151,7 +153,7 @@ function requestOf({ metadata, spec }: Pod, resource: string, container: string 
   return sum(counted.map(({ resources }) => milliOf(resources!.requests![resource])))
 }
 
-/** By the names of Pods; a problem where one does not say what it needs. */
+/** Requests by Pod name, or an error if one is missing. */
 export function requestsOf(pods: readonly Pod[], resource: string, container: string | undefined) {
   const requests = new Map<string, number>()
   for (const pod of pods) {
@@ -162,7 +164,7 @@ export function requestsOf(pods: readonly Pod[], resource: string, container: st
   return requests
 }
 
-/** Such a share of what was requested. */
+/** A Utilization target. */
 export function byUtilization(
   about: Circumstances,
   samples: Samples,
@@ -191,7 +193,7 @@ const MOST_REPLICAS = 2 ** 31 - 1
 
 const isServing = (pod: Pod): boolean => pod.status?.phase === 'Running' && conditionOf(pod, 'Ready')?.status === 'True'
 
-/** One value that grows and shrinks with the load on all Pods together. */
+/** A Value target for an object or external metric. */
 export function byValue({ pods, wanted, tolerances }: Circumstances, milli: number, target: number) {
   const ratio = milli / target
   if (wanted === 0) return { replicas: Math.ceil(ratio), milli }
@@ -200,7 +202,7 @@ export function byValue({ pods, wanted, tolerances }: Circumstances, milli: numb
   return { replicas: Math.min(Math.ceil(ratio * pods.filter(isServing).length), MOST_REPLICAS), milli }
 }
 
-/** One value that is shared out among the Pods. */
+/** An AverageValue target for an object or external metric. */
 export function byShare({ current, tolerances }: Circumstances, milli: number, target: number): Proposal {
   const isEnough = isNear(milli / (target * current), tolerances)
   return { replicas: isEnough ? current : Math.ceil(milli / target), milli: Math.ceil(milli / current) }

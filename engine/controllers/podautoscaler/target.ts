@@ -1,5 +1,5 @@
 /**
- * Whom an autoscaler scales: anything that has a Scale, by which it says how many it wants, how many it has and which Pods they are.
+ * Resolves an autoscaler's `scaleTargetRef` to the scale subresource of its target.
  *
  * Upstream: pkg/controller/podautoscaler/horizontal.go (scaleForResourceMappings), staging/src/k8s.io/client-go/scale
  */
@@ -19,7 +19,7 @@ export interface Target {
   readonly scale: Scale
 }
 
-/** Whatever its version: the group decides. */
+/** Matches by group and kind, ignoring the version. */
 export const kindsOf = (view: View, apiVersion: string | undefined, kind: string): ServedKind | undefined => {
   const [, group] = splitGroupVersion(apiVersion ?? '')
   return [...allServed(), ...customKinds(view)].find((served) => served.group === group && served.kind === kind)
@@ -36,13 +36,13 @@ export function targetOf(view: View, { metadata, spec }: HorizontalPodAutoscaler
   return object ? { resource, scale: scaleOf(object, served) } : `${resource} "${name}" not found`
 }
 
-/** The Pods that a Scale speaks of; a problem where its selector cannot be read. */
+/** Parses the Scale's selector, or returns the error. */
 export function selectorIn({ status }: Scale): Selector | Problem {
   const parsed = parseSelector(status?.selector ?? '')
   return isMistake(parsed) ? parsed.mistake : parsed
 }
 
-/** Found by one of its labels where the selector names any. */
+/** Uses the label index if the selector has an equality requirement. */
 export function podsBy(view: View, namespace: string, selector: Selector): readonly Pod[] {
   const exact = selector.find(({ operator, values }) => (operator === '=' || operator === 'in') && values.length === 1)
   const near = exact

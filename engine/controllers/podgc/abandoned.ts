@@ -1,5 +1,5 @@
 /**
- * How the Pod garbage collector removes a Pod that nobody else will.
+ * Marks a Pod as Failed and force-deletes it, for the Pod garbage collector.
  *
  * Upstream: pkg/controller/podgc/gc_controller.go (markFailedAndDeletePodWithCondition)
  */
@@ -8,7 +8,7 @@ import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { patchStatus, remove } from '../ask.ts'
 
-/** Its last word: it has failed, since nobody will say anything else of it. */
+/** Sets the Failed phase, because no kubelet will report a terminal one. */
 function fail(pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] {
   if (isPodTerminal(pod)) return []
   const { uid, generation } = pod.metadata
@@ -28,7 +28,7 @@ function fail(pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] {
   return [patchStatus('pods', pod, 'strategic', { metadata: { uid }, status })]
 }
 
-/** Removes it at once, without asking the node that it was on. */
+/** Deletes with a grace period of zero, without waiting for the kubelet. */
 export const removeAbandoned = (pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] => [
   ...fail(pod, now, isOrphaned),
   remove('pods', pod, { gracePeriodSeconds: 0 }),

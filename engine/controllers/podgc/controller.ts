@@ -1,9 +1,10 @@
 /**
- * Removes Pods that nobody else will: those on a node that is gone, those that were to stop on a node declared out of service, and those
- * that were told to go before they had a node.
+ * The Pod garbage collector force-deletes Pods on deleted nodes, terminating Pods on out-of-service nodes, and
+ * terminating Pods that were never scheduled.
  *
  * Upstream: pkg/controller/podgc/gc_controller.go
- * Left out: the round every twenty seconds (what is due is done when it is due); ended Pods beyond the first 12,500.
+ * Left out: the 20-second period (timers fire exactly when due), and deleting terminated Pods above the threshold of
+ * 12,500.
  */
 
 import { isDeleting, type Key, keyOf } from '../../api/object.ts'
@@ -14,7 +15,7 @@ import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { removeAbandoned } from './abandoned.ts'
 
-/** So long a node may be missing: it may only be registering again. */
+/** A missing node may be re-registering, so its Pods are kept for this long. */
 const QUARANTINE: Millis = seconds(40)
 
 const isOutOfService = (node: Node): boolean =>
@@ -45,7 +46,7 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
 
 const NO_KEYS: readonly Key[] = []
 
-/** Nearly every Pod has a node, and stays on it: then there is nothing to do. */
+/** Ignores Pods on existing nodes, which is the common case. */
 function keysOfPod({ key, before, after }: Change, view: View): readonly Key[] {
   const [old, now] = [before as Pod | undefined, after as Pod | undefined]
   if (!now || (old && old.spec.nodeName === now.spec.nodeName && isDeleting(old) === isDeleting(now))) return NO_KEYS

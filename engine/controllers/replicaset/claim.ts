@@ -1,6 +1,6 @@
 /**
- * Which objects are a controller's: those that name it as their controller, and orphans that its selector matches, which it adopts. What
- * it owns but no longer matches it lets go. ReplicaSets claim Pods this way, and Deployments claim ReplicaSets.
+ * Claims objects for a controller: adopts orphans that match its selector, and releases owned objects that no longer
+ * match.
  *
  * Upstream: pkg/controller/controller_ref_manager.go
  */
@@ -19,20 +19,20 @@ import { adopt, release } from '../ask.ts'
 
 export interface Claimed<T extends KubeObject> {
   readonly mine: readonly T[]
-  /** The adoptions and releases that make it so. */
+  /** The adoption and release requests. */
   readonly commands: readonly Command[]
 }
 
 const HASH_LABEL = 'pod-template-hash'
 
-/** The label of a selector that is shared with the fewest others. */
+/** The selector label that is likely to match the fewest objects. */
 function narrowestLabel(labels: Labels | undefined): readonly [string, string] | undefined {
   if (!labels) return undefined
   const hash = labels[HASH_LABEL]
   return hash === undefined ? Object.entries(labels)[0] : [HASH_LABEL, hash]
 }
 
-/** What a selector can match, and perhaps a little more: found by one of its labels where it names any. */
+/** A superset of the selector's matches, from the label index where possible. */
 export function labelled<T extends KubeObject>(
   view: View,
   resource: ResourceName,
@@ -49,7 +49,7 @@ export const ownedBy = <T extends KubeObject>(view: View, resource: ResourceName
 
 type Selecting = KubeObject & { readonly spec: { readonly selector: LabelSelector } }
 
-/** Of a resource, those who would adopt an orphan: their selector matches it. */
+/** The keys of the controllers whose selector matches an orphan. */
 export const wantedBy =
   (resource: ResourceName) =>
   (view: View, orphan: KubeObject): readonly Key[] =>
@@ -60,19 +60,16 @@ export const wantedBy =
 
 const NO_COMMANDS: readonly Command[] = []
 
-/** Whether an owner is of a kind of the group `apps`, which is nearly always named by its first version. */
+/** Whether the owner is of this kind in the `apps` group. */
 export const isOfApps =
   (kind: string) =>
   (owner: OwnerReference | undefined): owner is OwnerReference =>
     owner?.kind === kind && (owner.apiVersion === 'apps/v1' || owner.apiVersion.startsWith('apps/'))
 
-/** Claims do not wait for one another. */
+/** Adoptions and releases run in one parallel batch. */
 const CLAIMS = -1
 
-/**
- * `counts` says which orphans are worth adopting, and which of its own a controller looks at; what it adopts gets its `finalizers`, until it is
- * let go.
- */
+/** `filter` limits the objects considered. `finalizers` are added on adoption and removed on release. */
 export function claim<T extends KubeObject>(
   view: View,
   resource: ResourceName,

@@ -1,9 +1,8 @@
 /**
- * Keeps as many Pods of one template as asked for: makes what is missing, in batches that double as long as all goes well, and
- * deletes what is too many, beginning with those that would be missed least.
+ * The ReplicaSet controller maintains the desired number of Pods. It creates missing Pods in slow-start batches, and
+ * deletes excess ones in ranked order.
  *
  * Upstream: pkg/controller/replicaset/replica_set.go
- * Left out: the limit of 500 Pods per look (what is missing is made in one go).
  */
 import {
   controllerOf,
@@ -27,10 +26,10 @@ import { chooseVictims } from './victims.ts'
 
 const REPLICA_SETS = 'replicasets.apps'
 
-/** No look makes or deletes more than this. */
+/** The maximum number of Pods created or deleted per sync. */
 const BURST = 500
 
-/** A Pod of the template. The server chooses the last letters of its name. */
+/** Builds a Pod from the template. The API server generates its name. */
 function podOf({ metadata, spec, ...rest }: ReplicaSet): Record<string, unknown> {
   const { labels, annotations, finalizers } = spec.template.metadata ?? {}
   return {
@@ -60,7 +59,7 @@ function creations(replicaSet: ReplicaSet, count: number, otherwise: readonly Co
   return commands
 }
 
-/** The active Pods of every ReplicaSet under the same Deployment. One without a Deployment has none, not even its own. */
+/** The active Pods of all ReplicaSets with the same owner. Empty if the ReplicaSet has no owner, as upstream. */
 function relatedPods(view: View, replicaSet: ReplicaSet): readonly Pod[] {
   const owner = controllerOf(replicaSet)
   if (!owner) return []
@@ -102,7 +101,7 @@ interface Situation {
   readonly available: number
 }
 
-/** Writes the status, then goes on. */
+/** Updates the status if it changed, followed by `next`. */
 function report(
   { replicaSet, crew, available }: Situation,
   view: View,
@@ -114,7 +113,7 @@ function report(
   return [updateStatus(REPLICA_SETS, { ...replicaSet, status } as ReplicaSet, { insists: true }), ...next]
 }
 
-/** What to do when a Pod could not be made or deleted: say so in the status, and try again later. */
+/** After a failed creation or deletion, sets the ReplicaFailure condition and retries. */
 const failing = (situation: Situation, view: View, reason: Failure['reason']): readonly Command[] =>
   report(situation, view, [{ do: 'retry' }], { reason, message: '%s' })
 
@@ -131,7 +130,7 @@ function replicaCommands(view: View, situation: Situation): readonly Command[] {
   return deletions(view, replicaSet, Math.min(-missing, BURST), failing(situation, view, 'FailedDelete'))
 }
 
-/** Pods to take over or to let go, which is seldom. */
+/** Adopts and releases Pods, skipping the search when there is nothing to do. */
 function claims(view: View, replicaSet: ReplicaSet, crew: Crew): readonly Command[] {
   if (isDeleting(replicaSet) || (crew.lost === 0 && !hasOrphans(view, replicaSet))) return NO_COMMANDS
   return claim<Pod>(view, 'pods', replicaSet, replicaSet.spec.selector, isPodActive).commands
@@ -143,7 +142,7 @@ function availability(view: View, replicaSet: ReplicaSet, { ready }: Crew): Avai
   return availabilityOf(minReadySeconds, activePods(view, replicaSet), view.now)
 }
 
-/** What is to happen, also for ReplicationControllers, which are ReplicaSets by an older name. */
+/** Syncs a ReplicaSet. The ReplicationController controller uses it too. */
 export function keepReplicas(view: View, replicaSet: ReplicaSet): readonly Command[] {
   const crew = crewOf(view, replicaSet)
   const claiming = claims(view, replicaSet, crew)
@@ -162,12 +161,11 @@ function reconcile(view: View, key: Key): readonly Command[] {
 
 const isReplicaSet = isOfApps('ReplicaSet')
 
-/** An orphan may be wanted by any ReplicaSet whose selector it matches. */
 const wanting = wantedBy(REPLICA_SETS)
 
 const NO_KEYS: readonly Key[] = []
 
-/** Who is concerned by a Pod that changed: its owner, the one before, and for an orphan all who might want it. */
+/** Enqueues a Pod's current and former owner, or for an orphan, every controller that selects it. */
 export const keysOfPod =
   (isOurs: (owner: OwnerReference | undefined) => owner is OwnerReference, wanted: typeof wanting) =>
   ({ before, after }: Change, view: View): readonly Key[] => {
@@ -185,7 +183,7 @@ export const keysOfPod =
 const isNewsOfOrphan = (before: KubeObject | undefined, after: KubeObject): boolean =>
   !before || before.metadata.labels !== after.metadata.labels || controllerOf(before) !== undefined
 
-/** What may change the numbers of a ReplicaSet, or its Pods. */
+/** The Pod changes that can affect a ReplicaSet. */
 export const NUMBERS = EXISTENCE | LABELS | OWNERS | ENDING | PHASE | READINESS
 
 export const replicaSetController: Controller = {

@@ -1,6 +1,4 @@
-/**
- * The Pods of a ReplicaSet in numbers, which is nearly always all that its controller wants to know of them.
- */
+/** Incrementally maintained counts of a ReplicaSet's Pods, so that most syncs need not list them. */
 import { controllerOf } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { View } from '../../client/controller.ts'
@@ -12,14 +10,14 @@ type PodLabels = Pod['metadata']['labels']
 
 export interface Crew {
   readonly replicaSet: ReplicaSet
-  /** Those that count as replicas; the next two are counted among them. */
+  /** Active Pods that match the selector. The next two counts are subsets of these. */
   active: number
   fullyLabeled: number
   ready: number
   terminating: number
-  /** Active, but no longer selected. */
+  /** Active Pods that no longer match the selector. */
   lost: number
-  /** What was found out of the labels that were looked at last: Pods of one template share theirs. */
+  /** The most recently evaluated labels, with the results. Pods from one template share their labels. */
   labels: PodLabels
   isSelected: boolean
   isFullyLabeled: boolean
@@ -37,7 +35,7 @@ function lookAtLabels(crew: Crew, labels: PodLabels): void {
   crew.isFullyLabeled = hasAllLabels(labels, crew.replicaSet)
 }
 
-/** Puts a Pod into the numbers, or takes it out with -1. */
+/** Adds a Pod to the counts, or removes it if `by` is -1. */
 function count(crew: Crew, pod: Pod, by: number): void {
   if (pod.metadata.labels !== crew.labels) lookAtLabels(crew, pod.metadata.labels)
   if (isPodActive(pod)) {
@@ -54,7 +52,7 @@ function count(crew: Crew, pod: Pod, by: number): void {
 const readyAt = (pod: Pod): string | null | undefined =>
   isPodReady(pod) ? conditionOf(pod, 'Ready')!.lastTransitionTime : undefined
 
-/** Whether a Pod counts differently after a change, for whichever ReplicaSet. */
+/** Whether the Pod update can change the counts of any ReplicaSet. */
 export const changesNumbers = (before: Pod, after: Pod): boolean =>
   before.metadata.labels !== after.metadata.labels ||
   before.metadata.ownerReferences !== after.metadata.ownerReferences ||
@@ -95,7 +93,7 @@ const orphansOf = following<ReplicaSet, Pod, { count: number }>({
   },
 })
 
-/** Most namespaces have no Pod that nobody owns. */
+/** Fast path: most namespaces have no orphan Pods. */
 const hasNoOrphan = (view: View, { metadata }: ReplicaSet): boolean =>
   view.parts?.('pods', 'orphan', metadata.namespace ?? '').length === 0
 

@@ -1,5 +1,5 @@
 /**
- * A ReplicaSet as its controllers read it: how many Pods of one template there shall be, and how many there are.
+ * The ReplicaSet fields that the ReplicaSet and Deployment controllers read.
  *
  * Upstream: staging/src/k8s.io/api/apps/v1/types.go
  */

@@ -1,5 +1,5 @@
 /**
- * What a ReplicaSet says about itself: counts over its Pods, and a condition when Pods could not be made or deleted.
+ * Computes a ReplicaSet's status: replica counts and the ReplicaFailure condition.
  *
  * Upstream: pkg/controller/replicaset/replica_set_utils.go
  */
@@ -18,7 +18,7 @@ export interface Failure {
 
 const NO_CONDITIONS: readonly ReplicaSetCondition[] = []
 
-/** The condition appears with the first failure, stays as it was with the next, and goes with the first success. */
+/** The condition is added on the first failure, kept unchanged on later ones, and removed on success. */
 function conditionsAfter(
   old: readonly ReplicaSetCondition[],
   failure: Failure | undefined,
@@ -37,7 +37,7 @@ const isTold = (status: ReplicaSetStatus, { active, fullyLabeled, ready, termina
   (status.availableReplicas ?? 0) === available &&
   (status.fullyLabeledReplicas ?? 0) === fullyLabeled
 
-/** What it says now; the very same status where it has nothing new to say. */
+/** Returns the same object if the status is unchanged. */
 export function statusAfter(
   { metadata, status: old }: ReplicaSet,
   crew: Crew,
@@ -61,11 +61,11 @@ export function statusAfter(
 
 export interface Availability {
   readonly available: number
-  /** How long until the next ready Pod becomes available; undefined when none is about to. */
+  /** The time until the next ready Pod becomes available, if any. */
   readonly next: Millis | undefined
 }
 
-/** Where Pods have to be ready for a while first, each is looked at. */
+/** With `minReadySeconds`, each Pod must be checked individually. */
 export function availabilityOf(minReadySeconds: number, pods: readonly Pod[], now: Millis): Availability {
   let available = 0
   let next: Millis | undefined

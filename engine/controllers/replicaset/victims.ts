@@ -1,7 +1,7 @@
 /**
- * Which Pods go first when there are too many. The ones that serve nobody yet go before the ones that do; among equals the cheaper,
- * the ones that share a node with more of their kind, the ones that became ready or were made later. Times are compared in
- * powers of two, so that one does not always lose the youngest.
+ * Ranks Pods for deletion on scale-down: unscheduled, then pending, then unready, then by deletion cost, related Pods
+ * on the node, time ready, restarts and age. Times are compared on a logarithmic scale, so the youngest Pod is not
+ * always the one deleted.
  *
  * Upstream: pkg/controller/controller_utils.go (ActivePodsWithRanks), pkg/controller/replicaset/replica_set.go
  */
@@ -29,13 +29,13 @@ function sidecarRestarts({ spec, status }: Pod): number {
   return mostRestarts(status?.initContainerStatuses?.filter(({ name }) => sidecars.has(name)) ?? [])
 }
 
-/** Everything about a Pod that decides, worked out once. */
+/** A Pod's precomputed ranking criteria. */
 interface Candidate {
   readonly pod: Pod
   readonly ready: boolean
   readonly readyAt: Millis | undefined
   readonly createdAt: Millis
-  /** Each of these decides if all before it are equal; the least goes first. */
+  /** Compared in order. The lowest is deleted first. */
   readonly before: readonly number[]
   readonly restarts: readonly number[]
   readonly drawn: number
@@ -60,12 +60,12 @@ function compareInOrder(a: readonly number[], b: readonly number[]): number {
   return 0
 }
 
-/** The whole power of two of an age in nanoseconds. */
+/** The integer base-2 logarithm of an age in nanoseconds. */
 const magnitude = (age: Millis): number => (age > 0 ? Math.floor(Math.log2(age * 1e6)) : -1)
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** The younger goes first; within one power of two the uid decides, which is as good as chance. */
+/** Younger Pods come first. Within one magnitude the uid decides, which is effectively random. */
 function compareAges(a: Candidate, b: Candidate, since: 'readyAt' | 'createdAt', now: Millis): number {
   const [first, second] = [a[since], b[since]]
   if (first === second) return 0
@@ -84,8 +84,8 @@ const compareCandidates = (a: Candidate, b: Candidate, now: Millis): number =>
 const FEW = 12
 
 /**
- * The order is not transitive where uids decide between ages of one magnitude, so the way of sorting shows: few are inserted one by one,
- * as Go's sort does.
+ * The comparison is not transitive, so the result depends on the sort algorithm. Like Go's sort, this uses insertion
+ * sort for short lists.
  */
 function inOrder(candidates: readonly Candidate[], now: Millis): readonly Candidate[] {
   if (candidates.length > FEW) return [...candidates].sort((a, b) => compareCandidates(a, b, now))
@@ -104,7 +104,7 @@ function countByNode(pods: readonly Pod[]): ReadonlyMap<string, number> {
   return counts
 }
 
-/** `related` are the active Pods of all ReplicaSets under the same Deployment; what is equal in all this goes by draw. */
+/** `related` holds the active Pods of all ReplicaSets with the same owner. Remaining ties are broken at random. */
 export function chooseVictims(
   pods: readonly Pod[],
   related: readonly Pod[],

@@ -1,6 +1,6 @@
 /**
- * ReplicationControllers are what ReplicaSets were called first, with a selector that can only name labels. They are kept by the same code,
- * which sees them as ReplicaSets.
+ * The ReplicationController controller. It converts each object to a ReplicaSet and runs the ReplicaSet controller's
+ * sync.
  *
  * Upstream: pkg/controller/replication
  */
@@ -18,7 +18,10 @@ interface ReplicationController extends KubeObject {
   readonly status: Omit<ReplicaSetStatus, 'terminatingReplicas'>
 }
 
-/** Pods that are ending are not in its status, so what is counted always agrees. */
+/**
+ * A ReplicationController has no `terminatingReplicas`, so it is set to the actual count to avoid needless status
+ * updates.
+ */
 function asReplicaSet(view: View, controller: ReplicationController): ReplicaSet {
   const { spec, status } = controller
   const seen: ReplicaSet = { ...controller, spec: { ...spec, selector: { matchLabels: spec.selector } }, status }
@@ -30,7 +33,7 @@ function asItself({ spec, status, ...rest }: ReplicaSet): ReplicationController 
   return { ...rest, spec: { ...spec, selector: spec.selector.matchLabels ?? {} }, status: counts }
 }
 
-/** What is written to a ReplicaSet is written to the ReplicationController. */
+/** Redirects ReplicaSet writes to the ReplicationController. */
 function translated(command: Command): Command {
   if (command.do !== 'ask') return command
   const { ask, otherwise } = command

@@ -1,8 +1,9 @@
 /**
- * Claims of devices that Pods bring as templates are made here, and what no Pod uses any more is given back.
+ * The ResourceClaim controller creates claims from the ResourceClaimTemplates of Pods, and deallocates claims that no
+ * Pod uses any more.
  *
  * Upstream: pkg/controller/resourceclaim/controller.go
- * Left out: claims for groups of Pods.
+ * Left out: claims for Pod groups.
  */
 import { controllerReference, isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import type { Pod, ResourceClaim, ResourceClaimTemplate } from '../../api/types.generated.ts'
@@ -17,9 +18,7 @@ const MADE_FOR = 'resource.kubernetes.io/pod-claim-name'
 
 type Users = NonNullable<NonNullable<ResourceClaim['status']>['reservedFor']>
 
-// ---- claims ----
-
-/** A Pod that is gone, or over, needs nothing. */
+/** A deleted or terminal Pod no longer uses its claims. */
 function isUsed(
   view: View,
   namespace: string | undefined,
@@ -34,7 +33,7 @@ const withStatus = (claim: ResourceClaim, reservedFor: Users): ResourceClaim => 
   return { ...claim, status: reservedFor.length > 0 ? { ...status, allocation, reservedFor } : status } as ResourceClaim
 }
 
-/** It was made for a Pod that is gone or over. */
+/** Whether the claim was generated for a Pod that is now deleted or terminal. */
 const isLeft = (view: View, { metadata }: ResourceClaim): boolean => {
   const owner = metadata.ownerReferences?.find(({ kind, controller }) => kind === 'Pod' && controller)
   return owner !== undefined && !isDeleting({ metadata } as KubeObject) && !isUsed(view, metadata.namespace, owner)
@@ -43,8 +42,8 @@ const isLeft = (view: View, { metadata }: ResourceClaim): boolean => {
 const remembering = (value: unknown): Command => ({ do: 'remember', value })
 
 /**
- * Nobody uses it any more: its devices are given back, then it need not be kept, then it goes with its Pod. One that has no devices yet is
- * kept for whoever is about to get them, so what was given back is remembered until it is let go.
+ * Deallocates an unused claim, removes its finalizer, and deletes it if it was generated. The scheduler adds the
+ * finalizer before it allocates, so the finalizer is removed only after a recorded deallocation or during deletion.
  */
 function settleClaim(view: View, claim: ResourceClaim, isGivenBack: boolean): readonly Command[] {
   const { reservedFor = [], allocation } = claim.status ?? {}
@@ -57,8 +56,6 @@ function settleClaim(view: View, claim: ResourceClaim, isGivenBack: boolean): re
     return isGivenBack || isDeleting(claim) ? oneStep(update(CLAIMS, withoutFinalizer(claim, PROTECTION))) : []
   return [...(isGivenBack ? [remembering(undefined)] : []), ...(isLeft(view, claim) ? [remove(CLAIMS, claim)] : [])]
 }
-
-// ---- pods ----
 
 type Wish = NonNullable<Pod['spec']['resourceClaims']>[number]
 
@@ -99,7 +96,7 @@ function tell({ metadata: { name, namespace = '' } }: Pod, status: object): Comm
   return asking({ ...ask, namespace, name, body, options })
 }
 
-/** First the claims are made, then the Pod is told what they are called. */
+/** Creates the claims, then records their names in the Pod's status. */
 function settlePod(view: View, pod: Pod): readonly Command[] {
   const wishes = (pod.spec.resourceClaims ?? []).filter(({ resourceClaimTemplateName }) => resourceClaimTemplateName)
   if (wishes.length === 0 || isDeleting(pod) || isPodTerminal(pod)) return []
@@ -115,8 +112,6 @@ function settlePod(view: View, pod: Pod): readonly Command[] {
   return [tell(pod, { resourceClaimStatuses })]
 }
 
-// ---- both ----
-
 const OF_POD = 'pod '
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
@@ -129,7 +124,7 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   return memory === undefined ? [] : [remembering(undefined)]
 }
 
-/** Of a Pod: itself, and the claims that it names or was given. */
+/** Enqueues the Pod and all of its claims. */
 function keysOfPod(pod: KubeObject): readonly Key[] {
   const { spec, status, metadata } = pod as Pod
   const names = [

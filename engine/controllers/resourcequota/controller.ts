@@ -1,9 +1,9 @@
 /**
- * Counts what a namespace uses of its quotas. New objects are charged by the API server itself; here is found out what was given back, and
- * where a new quota stands.
+ * The ResourceQuota controller computes the usage of new quotas, and replenishes quota when objects are deleted.
+ * Admission charges new objects.
  *
  * Upstream: pkg/controller/resourcequota
- * Left out: counting everything again every five minutes, but where somebody wrote other limits into a status.
+ * Left out: the five-minute full resync, except for a quota whose `status.hard` was changed externally.
  */
 
 import { addAmounts, compareAmounts } from '../../api/amounts.ts'
@@ -27,7 +27,7 @@ function addUsage(used: Used, quota: ResourceQuota, resource: ResourceName, view
   }
 }
 
-/** Everything that the quota names, counted anew. */
+/** Recomputes the usage of every resource that the quota limits. */
 function usedOf(quota: ResourceQuota, view: View): Amounts {
   const names = Object.keys(quota.spec?.hard ?? {})
   const used: Used = Object.fromEntries(names.map((name) => [name, '0']))
@@ -51,7 +51,7 @@ function count(view: View, key: Key): readonly Command[] {
 
 const ROUND: Millis = minutes(5)
 
-/** What waits for the next round. */
+/** The prefix of a queue key that waits for the next resync. */
 const LATER = 'later/'
 
 function reconcile(view: View, key: Key, due: unknown): readonly Command[] {
@@ -66,7 +66,7 @@ function reconcile(view: View, key: Key, due: unknown): readonly Command[] {
 
 const isOver = (object: KubeObject | undefined): boolean => object !== undefined && isPodTerminal(object as Pod)
 
-/** What is gone gives back what it took, and so does a Pod that has ended. */
+/** Quota is replenished when an object is deleted or a Pod becomes terminal. */
 const givesBack = ({ before, after }: Change): boolean => !after || (!isOver(before) && isOver(after))
 
 const quotasAround = (change: Change, view: View): readonly Key[] =>
@@ -75,7 +75,7 @@ const quotasAround = (change: Change, view: View): readonly Key[] =>
 const isNew = ({ before, after }: Change): boolean =>
   after !== undefined && (!before || (before as ResourceQuota).spec !== (after as ResourceQuota).spec)
 
-/** Somebody says in its status that there are other limits: that is noticed in the next round. */
+/** Whether `status.hard` differs from the spec. The next resync corrects it. */
 function isFalse({ after }: Change): boolean {
   const { spec, status } = after as ResourceQuota
   return status?.hard !== undefined && !sameAmounts((spec?.hard ?? {}) as Amounts, status.hard as Amounts)

@@ -1,4 +1,4 @@
-/** What quotas count. It stands alone, so that whoever only waits for such objects need not load how they are counted. */
+/** The resources that the ResourceQuota controller watches. */
 import type { ResourceName } from '../../api/object.ts'
 import { EXISTENCE, PHASE } from '../../client/aspects.ts'
 
@@ -17,5 +17,5 @@ export const COUNTED: readonly ResourceName[] = [
   'statefulsets.apps',
 ]
 
-/** What is gone gives back what it took, and so does a Pod that has ended. */
+/** Quota is replenished when an object is deleted or a Pod becomes terminal. */
 export const GIVING_BACK = Object.fromEntries(COUNTED.map((resource) => [resource, EXISTENCE | PHASE]))

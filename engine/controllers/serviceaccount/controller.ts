@@ -1,8 +1,9 @@
 /**
- * Every namespace gets a ServiceAccount called `default`, and a ConfigMap with the certificate by which Pods know the API server:
- * two small controllers that put back what is missing.
+ * The ServiceAccount controller and the root CA publisher. They ensure that every namespace has the `default`
+ * ServiceAccount and the kube-root-ca.crt ConfigMap.
  *
- * Upstream: pkg/controller/serviceaccount/serviceaccounts_controller.go, pkg/controller/certificates/rootcacertpublisher
+ * Upstream: pkg/controller/serviceaccount/serviceaccounts_controller.go,
+ * pkg/controller/certificates/rootcacertpublisher
  */
 import type { Key, KubeObject } from '../../api/object.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
@@ -14,7 +15,7 @@ const isActive = (namespace: KubeObject | undefined): boolean =>
 
 const namespaceKey = ({ key }: Change): readonly Key[] => [key]
 
-/** The namespace of an object of a certain name. */
+/** Enqueues the namespace of an object with this name. */
 const namespaceOfNamed =
   (name: string) =>
   ({ key }: Change): readonly Key[] =>

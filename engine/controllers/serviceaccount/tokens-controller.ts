@@ -1,9 +1,9 @@
 /**
- * Fills Secrets that are to hold the token of a ServiceAccount, and removes them when the account is gone. Such a token never ends, which is
- * why nobody gets one any more who does not ask for it in this way.
+ * The tokens controller populates Secrets of type kubernetes.io/service-account-token with a long-lived token, and
+ * deletes them when their ServiceAccount is gone.
  *
  * Upstream: pkg/controller/serviceaccount/tokens_controller.go
- * Left out: the cleaner of tokens that nobody uses.
+ * Left out: the legacy token cleaner.
  */
 import type { Key, KubeObject } from '../../api/object.ts'
 import type { Secret, ServiceAccount } from '../../api/types.generated.ts'

@@ -1,9 +1,9 @@
 /**
- * Looks after the ranges from which Services get their addresses: says that one is ready to be used, and holds one that is to go until no
- * address would be left without a range.
+ * The ServiceCIDR controller sets the Ready condition, and blocks the deletion of a ServiceCIDR while an IPAddress
+ * depends on it.
  *
  * Upstream: pkg/controller/servicecidrs/servicecidrs_controller.go
- * Left out: IPv6 ranges are let go at once.
+ * Left out: checking IPv6 addresses, which never block deletion.
  */
 import { isDeleting, type Key } from '../../api/object.ts'
 import type { IPAddress, ServiceCIDR } from '../../api/types.generated.ts'
@@ -17,7 +17,7 @@ const RANGES = 'servicecidrs.networking.k8s.io'
 const ADDRESSES = 'ipaddresses.networking.k8s.io'
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer'
 
-/** The servers need a moment to hear that no more addresses are to be taken from it. */
+/** Gives the API servers time to stop allocating from the CIDR. */
 const GRACE = seconds(10)
 
 const holds = ({ spec }: ServiceCIDR, address: string): boolean =>
@@ -25,7 +25,7 @@ const holds = ({ spec }: ServiceCIDR, address: string): boolean =>
     (range) => isIPv4(range.split('/')[0]!) && isIPv4(address) && contains(parseCidr(range), parseIpv4(address)!),
   )
 
-/** An address that no other range holds. */
+/** Whether it contains an IPAddress that no other ServiceCIDR covers. */
 function isNeeded(view: View, range: ServiceCIDR): boolean {
   const others = view.list<ServiceCIDR>(RANGES).filter(({ metadata }) => metadata.name !== range.metadata.name)
   return view
@@ -42,7 +42,7 @@ const NEEDED: Ready = [
   'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
 ]
 
-/** Says so, unless that is said already. */
+/** Applies the Ready condition if its status changed. */
 function saying(range: ServiceCIDR, [status, reason, message]: Ready, view: View): readonly Command[] {
   const told = range.status?.conditions?.find(({ type }) => type === 'Ready')
   if (told?.status === status) return []
@@ -78,7 +78,7 @@ function reconcile(view: View, name: Key): readonly Command[] {
   return left > 0 ? [{ do: 'lookAgain', after: left }] : [withFinalizer(range, '$deleteFromPrimitiveList/finalizers')]
 }
 
-/** A range is also looked at when another, or an address, comes or goes. */
+/** Any ServiceCIDR or IPAddress change enqueues the terminating ServiceCIDRs. */
 const leaving = (_change: Change, view: View): readonly Key[] =>
   view
     .list<ServiceCIDR>(RANGES)

@@ -1,6 +1,6 @@
 /**
- * The volumes of a StatefulSet's Pods: each Pod has claims of its own, which stay when it goes, so that the next Pod of its number finds them again.
- * The set may say that they shall go with the Pod, or with the set; then the claim is owned by it.
+ * The PersistentVolumeClaims of a StatefulSet's Pods. They outlive their Pod by default.
+ * `persistentVolumeClaimRetentionPolicy` can make the Pod or the set their owner.
  *
  * Upstream: pkg/controller/statefulset/{stateful_pod_control,stateful_set_utils}.go
  */
@@ -16,7 +16,7 @@ const templatesOf = ({ spec }: StatefulSet): readonly PersistentVolumeClaim[] =>
 
 const nameFor = (template: PersistentVolumeClaim, pod: string): string => `${template.metadata.name}-${pod}`
 
-/** The Pod's own claims take the place of volumes of the same name. */
+/** Claim templates replace template volumes of the same name. */
 export function volumesFor(set: StatefulSet, pod: string): readonly object[] {
   const claimed = templatesOf(set).map((template) => ({
     name: template.metadata.name,
@@ -41,7 +41,6 @@ function claimOf(set: StatefulSet, template: PersistentVolumeClaim, pod: string)
   }
 }
 
-/** Makes the claims of a Pod that are not there. */
 export function missingClaims(view: View, set: StatefulSet, pod: string): readonly Command[] {
   const { name, namespace } = set.metadata
   return templatesOf(set)
@@ -60,7 +59,7 @@ export function missingClaims(view: View, set: StatefulSet, pod: string): readon
     })
 }
 
-/** With whom a claim goes: with the Pod that is no longer wanted, with the set, or with nobody. */
+/** The claim's owner under the retention policy: the scaled-down Pod, the set, or none. */
 function ownerOf(set: StatefulSet, pod: Pod): KubeObject | undefined {
   const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
   if (whenScaled === 'Delete' && !isInRange(set, ordinalOf(set, pod) ?? -1)) return pod
@@ -81,7 +80,7 @@ function withOwner(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim): Pe
   return { ...claim, metadata: { ...metadata, ...owned } }
 }
 
-/** Gives the claims of a Pod the owner with whom they are to go. */
+/** Updates the owner references of a Pod's claims to match the retention policy. */
 export function claimOwners(view: View, set: StatefulSet, pod: Pod): readonly Command[] {
   const { name, namespace } = set.metadata
   return templatesOf(set).flatMap((template): readonly Command[] => {

@@ -1,9 +1,9 @@
 /**
- * Runs Pods that are told apart. They come one after the other, each when the one before it is ready, and go in the opposite order; a new template
- * reaches them from the last to the first.
+ * The StatefulSet controller runs Pods with stable identities. By default it creates them in ordinal order, each after
+ * the previous one is ready, and deletes and updates them in reverse order.
  *
  * Upstream: pkg/controller/statefulset/{stateful_set,stateful_set_control}.go
- * Left out: `maxUnavailable`, which is a feature that is off; complaints about Pods that were taken over and lack the volumes.
+ * Left out: `maxUnavailable`, whose feature gate is off, and errors for adopted Pods that lack the set's volumes.
  */
 
 import { controllerOf, isDeleting, type Key, keyFor } from '../../api/object.ts'
@@ -18,8 +18,6 @@ import { podOf, withOwnName } from './pod.ts'
 import { forgetOld, historyOf, revisionOf, revisionsOf, templateIn } from './revisions.ts'
 import { isAvailable, type Situation, STATEFUL_SETS } from './situation.ts'
 import { report } from './status.ts'
-
-// ---- one Pod ----
 
 const told = ({ set }: Situation, what: 'Create' | 'Update' | 'Delete', pod: string) => {
   const whole = `${what} Pod ${pod} in StatefulSet ${set.metadata.name}`
@@ -37,14 +35,14 @@ function naming(situation: Situation, ordinal: number, pod: Pod): readonly Comma
   return named === pod ? [] : [update('pods', named, told(situation, 'Update', pod.metadata.name))]
 }
 
-/** Below the partition Pods stay what they were. */
+/** Pods below the partition keep the current revision. */
 const isOfCurrent = ({ set }: Situation, ordinal: number): boolean => {
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {}
   if (type !== 'RollingUpdate') return false
   return ordinal < startOf(set) + (rollingUpdate ? (rollingUpdate.partition ?? 0) : (set.status?.currentReplicas ?? 0))
 }
 
-/** A refusal does not keep the status from being told. */
+/** The status is still updated if the creation fails. */
 function creation(situation: Situation, ordinal: number): readonly Command[] {
   const { set, revisions, view } = situation
   const name = podName(set, ordinal)
@@ -57,9 +55,7 @@ function creation(situation: Situation, ordinal: number): readonly Command[] {
   ]
 }
 
-// ---- all of them ----
-
-/** What is done about one Pod, and whether those after it have to wait. */
+/** The commands for one Pod, and whether later Pods must wait. */
 interface Move {
   readonly commands: readonly Command[]
   readonly blocks: boolean
@@ -80,7 +76,7 @@ function tend(situation: Situation, ordinal: number, pod: Pod | undefined): Move
 const inWave = (commands: readonly Command[], wave: number): readonly Command[] =>
   commands.map((command) => (command.do === 'ask' ? { ...command, batch: wave } : command))
 
-/** One after the other, or in waves. */
+/** Processes items one at a time if ordered, and otherwise in slow-start batches. */
 function inTurn<T>(items: readonly T[], ordered: boolean, move: (item: T) => Move): Move {
   const commands: Command[] = []
   for (const [index, item] of items.entries()) {
@@ -94,8 +90,8 @@ function inTurn<T>(items: readonly T[], ordered: boolean, move: (item: T) => Mov
 const isOrdered = ({ spec }: Pick<StatefulSet, 'spec'>): boolean => spec.podManagementPolicy !== 'Parallel'
 
 /**
- * Those that are no longer wanted go from the last to the first. Where Pods come and go in order, one that is not well may go only if it is
- * the first that is not.
+ * Deletes a Pod beyond the replica count. With OrderedReady, an unhealthy Pod is deleted only if it is the first
+ * unhealthy one.
  */
 function condemn(situation: Situation, pod: Pod, firstUnwell: Pod | undefined): Move {
   if (isDeleting(pod)) return WAIT
@@ -103,7 +99,7 @@ function condemn(situation: Situation, pod: Pod, firstUnwell: Pod | undefined): 
   return { commands: [deletion(situation, pod)], blocks: true }
 }
 
-/** A Pod of an old template goes, from the last to the first, when all behind it are well. */
+/** Deletes the highest-ordinal outdated Pod, once all higher ones are available. */
 function replaceOld(situation: Situation, wanted: readonly Pod[]): readonly Command[] {
   const { set, revisions } = situation
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {}
@@ -142,10 +138,13 @@ function moves(situation: Situation): readonly Command[] {
   return going.blocks || !isWhole ? commands : [...commands, ...replaceOld(situation, wanted)]
 }
 
-/** What was written is in view by then. */
+/** The next sync sees the writes. */
 const LOOK_AGAIN: Command = { do: 'lookAgain', after: 0 }
 
-/** Claims that are to go with the set are tied to it as soon as their Pod is made, and before anything is told of it. */
+/**
+ * With `whenDeleted: Delete`, claims get their owner reference right after the Pod is created, before its Event and the
+ * status update.
+ */
 const tiesClaims = ({ spec }: StatefulSet): boolean =>
   isOrdered({ spec }) && spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete'
 
@@ -154,7 +153,7 @@ type Ask = Extract<Command, { do: 'ask' }>
 const makesPod = (command: Command): command is Ask =>
   command.do === 'ask' && command.ask.verb === 'create' && command.ask.resource === 'pods'
 
-/** Of the Pod is told when its claims are tied, too. */
+/** Defers the SuccessfulCreate Event and the status update until the claims have their owner. */
 function untiedYet(commands: readonly Command[], rest: readonly Command[]): readonly Command[] {
   const made = commands.filter(makesPod).flatMap(({ onSuccess }) => onSuccess ?? [])
   const told = made.map((note): Command => ({ do: 'record', ...note }))
@@ -175,14 +174,14 @@ function tieClaims(view: View, set: StatefulSet, rest: readonly Command[]): read
   return [{ do: 'remember', value: undefined }, ...ties, ...rest, LOOK_AGAIN]
 }
 
-/** The status tells how things were found; what is done now shows at the next look. */
+/** The status reflects the state at the start of the sync. */
 function reconcile(view: View, key: Key, untold: unknown): readonly Command[] {
   const set = view.get<StatefulSet>(STATEFUL_SETS, key)
   if (!set) return []
   if (untold) return tieClaims(view, set, untold as readonly Command[])
   const history = historyOf(view, set)
   if (history.commands.length > 0) return [...history.commands, LOOK_AGAIN]
-  // Its revisions have been orphaned before it, and still say all that there is to say.
+  // The revisions of a set that is being deleted with orphaning were already released, and must not be recreated.
   if (set.metadata.finalizers?.includes('orphan') && history.mine.length === 0) return []
   const belongs = (pod: Pod) => ordinalOf(set, pod) !== undefined
   const claimed = claim<Pod>(view, 'pods', set, set.spec.selector, belongs)

@@ -1,5 +1,5 @@
 /**
- * The Pods of a StatefulSet have numbers, and with them names that stay: `db-0` is `db-0` again after it was replaced, on whatever node it runs.
+ * The stable identity of StatefulSet Pods: ordinals and names such as `db-0`.
  *
  * Upstream: pkg/controller/statefulset/stateful_set_utils.go
  */
@@ -7,7 +7,7 @@ import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 
 const NUMBER = /-(\d+)$/
 
-/** The number of a Pod; undefined when its name is none of the set's. */
+/** Undefined if the Pod's name does not belong to the set. */
 export function ordinalOf({ metadata }: StatefulSet, pod: Pod): number | undefined {
   const { name } = pod.metadata
   const [end, number] = NUMBER.exec(name) ?? []
@@ -16,7 +16,6 @@ export function ordinalOf({ metadata }: StatefulSet, pod: Pod): number | undefin
 
 export const startOf = ({ spec }: StatefulSet): number => spec.ordinals?.start ?? 0
 
-/** Whether the set wants a Pod of this number. */
 export const isInRange = (set: StatefulSet, ordinal: number): boolean =>
   ordinal >= startOf(set) && ordinal < startOf(set) + (set.spec.replicas ?? 1)
 

@@ -1,5 +1,5 @@
 /**
- * The Pod of a number, as a StatefulSet asks for it.
+ * Builds the StatefulSet Pod for an ordinal.
  *
  * Upstream: pkg/controller/statefulset/stateful_set_utils.go (newStatefulSetPod)
  */
@@ -12,7 +12,7 @@ import { REVISION_LABEL } from './revisions.ts'
 const POD_NAME = 'statefulset.kubernetes.io/pod-name'
 const POD_INDEX = 'apps.kubernetes.io/pod-index'
 
-/** By the label with its name each Pod can be selected alone. Who takes it away finds it there again. */
+/** Restores the identity labels if the pod-name label was removed or changed. */
 export function withOwnName(pod: Pod, ordinal: number): Pod {
   const { name, labels = {} } = pod.metadata
   if (labels[POD_NAME] === name) return pod

@@ -1,8 +1,9 @@
 /**
- * What a StatefulSet has been: a ControllerRevision for each template it ever had. Two of them matter at a time: the one that its Pods come from, and
- * the one that they go to.
+ * The ControllerRevisions of a StatefulSet. During a rollout, Pods move from the current revision to the update
+ * revision.
  *
- * Upstream: pkg/controller/statefulset/stateful_set_control.go (getStatefulSetRevisions), pkg/controller/history/controller_history.go
+ * Upstream: pkg/controller/statefulset/stateful_set_control.go (getStatefulSetRevisions),
+ * pkg/controller/history/controller_history.go
  */
 import { equalJson } from '../../api/equal.ts'
 import { keyFor } from '../../api/object.ts'
@@ -15,7 +16,7 @@ import { safeEncoded } from '../deployment/hash.ts'
 import { patchOf, REVISIONS, snapshotOf } from '../history/revision.ts'
 import { claim } from '../replicaset/claim.ts'
 
-/** On Pods: the revision that they are of. */
+/** The Pod label that names its revision. */
 export const REVISION_LABEL = 'controller-revision-hash'
 
 const HASH_LABEL = 'controller.kubernetes.io/hash'
@@ -26,7 +27,7 @@ export interface Revisions {
   readonly update: ControllerRevision
 }
 
-/** FNV-1 of what is stored and of the count that keeps two revisions of one hash apart. */
+/** FNV-1 of the revision data and the collision count. */
 export function revisionHash(data: object, collisions: number): string {
   let hash = 0x811c9dc5
   for (const byte of utf8Bytes(`${goJson(data)}${collisions}`)) hash = Math.imul(hash, 0x01000193) ^ byte
@@ -41,11 +42,11 @@ function newRevision(view: View, set: StatefulSet, revision: number): Record<str
   return snapshotOf(set, HASH_LABEL, revisionHash(data, collisions), revision)
 }
 
-/** The set's revisions, and what makes those its own that nobody owns. */
+/** Lists the set's revisions, adopting orphans. */
 export const historyOf = (view: View, set: StatefulSet) =>
   claim<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
 
-/** The revisions that matter, or what has to be written before there are such. */
+/** Returns the current and update revisions, or the writes that must happen first. */
 export function revisionsOf(
   view: View,
   set: StatefulSet,
@@ -73,7 +74,7 @@ export const templateIn = ({ data }: ControllerRevision): PodTemplateSpec => {
 
 export const revisionOf = ({ metadata }: Pod): string | undefined => metadata.labels?.[REVISION_LABEL]
 
-/** Forgets the oldest revisions that no Pod is of, down to as many as shall be kept. */
+/** Deletes the oldest unused revisions, down to `revisionHistoryLimit`. */
 export function forgetOld(set: StatefulSet, revisions: Revisions, pods: readonly Pod[]): readonly Command[] {
   const lived = new Set([revisions.current.metadata.name, revisions.update.metadata.name, ...pods.map(revisionOf)])
   const idle = revisions.all.filter(({ metadata }) => !lived.has(metadata.name))

@@ -1,4 +1,8 @@
-/** What one look at a StatefulSet sees, and when one of its Pods is well. Upstream: pkg/controller/statefulset/stateful_set_utils.go */
+/**
+ * The inputs of one StatefulSet sync, and its Pod readiness checks.
+ *
+ * Upstream: pkg/controller/statefulset/stateful_set_utils.go
+ */
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'

@@ -1,7 +1,8 @@
 /**
- * What a StatefulSet says about itself: how many of its Pods there are, how many serve, and of which revision they are.
+ * Computes and updates a StatefulSet's status: replica counts and revisions.
  *
- * Upstream: pkg/controller/statefulset/stateful_set_control.go (updateStatus), stateful_set_utils.go (completeRollingUpdate)
+ * Upstream: pkg/controller/statefulset/stateful_set_control.go (updateStatus), stateful_set_utils.go
+ * (completeRollingUpdate)
  */
 
 import { isDeleting } from '../../api/object.ts'
@@ -36,7 +37,7 @@ function countsOf(situation: Situation): Counts {
   }
 }
 
-/** A Pod that goes for a new template is not counted with the current one any more. */
+/** Pods that this sync deletes for an update no longer count toward `currentReplicas`. */
 function replacedNow({ set, pods, revisions }: Situation, commands: readonly Command[]): number {
   const isReplaced = (pod: Pod): boolean => {
     const ordinal = ordinalOf(set, pod)!
@@ -90,7 +91,7 @@ function nextAvailability({ set, view, pods }: Situation): Millis | undefined {
   return waits.length > 0 ? Math.min(...waits) : undefined
 }
 
-/** `commands` are carried out before the status is written. */
+/** `commands` are the requests that precede the status update. */
 export function report(situation: Situation, commands: readonly Command[] = []): readonly Command[] {
   const { set } = situation
   const status = statusOf(situation, commands)

@@ -25,7 +25,7 @@ function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] 
 
 const NO_KEYS: readonly Key[] = []
 
-/** How many nodes drive Pods away: mostly none, and then no Pod has to be asked where it is. */
+/** The number of nodes with a NoExecute taint. While it is zero, Pod updates are ignored. */
 const evictingNodes = tallying(
   'nodes',
   () => ({ count: 0 }),
@@ -41,7 +41,7 @@ function keysOfPod({ key, after }: Change, view: View): readonly Key[] {
   return node && isEvicting(view.get('nodes', node)) ? [key] : NO_KEYS
 }
 
-/** Of a Pod that is gone there is nothing to do, unless it was to go later. */
+/** A deleted Pod needs no work unless an eviction was scheduled for it. */
 const reconcile = (view: View, key: Key, memory: unknown): readonly Command[] =>
   memory === undefined && !view.get('pods', key) ? [] : driveAway(view, key, memory)
 

@@ -1,5 +1,5 @@
 /**
- * What becomes of a Pod on a node with a NoExecute taint: it goes at once, after a while, or never.
+ * Schedules, performs or cancels the eviction of a Pod on a node with NoExecute taints.
  *
  * Upstream: pkg/controller/tainteviction/taint_eviction.go
  */
@@ -16,7 +16,7 @@ const NO_TAINTS: readonly Taint[] = []
 export const evicting = (node: Node | undefined): readonly Taint[] =>
   node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? NO_TAINTS
 
-/** How long the Pod stays: 0 when it does not tolerate a taint, undefined when it tolerates all for ever. */
+/** Zero if a taint is not tolerated. Undefined if all are tolerated indefinitely. */
 function patience(pod: Pod, taints: readonly Taint[]): Millis | undefined {
   let least: Millis | undefined
   for (const taint of taints) {
@@ -28,7 +28,7 @@ function patience(pod: Pod, taints: readonly Taint[]): Millis | undefined {
   return least
 }
 
-/** An eviction that is to come, or that was. */
+/** A scheduled or completed eviction. */
 interface Planned {
   readonly uid: string
   readonly since: Millis
@@ -42,7 +42,7 @@ const event = (pod: Pod, what: string): Command =>
 const cancelled = (pod: Pod, planned: Planned | undefined): readonly Command[] =>
   planned && !planned.done ? [{ do: 'remember', value: undefined }, event(pod, 'Cancelling')] : []
 
-/** The Pod learns why it has to go. */
+/** Adds the DisruptionTarget condition. */
 function tellPod(pod: Pod, now: Millis): readonly Command[] {
   if (conditionOf(pod, 'DisruptionTarget')?.status === 'True') return []
   const { uid, generation } = pod.metadata

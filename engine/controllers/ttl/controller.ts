@@ -1,9 +1,9 @@
 /**
- * Tells each kubelet, by an annotation, for how long it may rely on ConfigMaps and Secrets it has read: the larger the cluster, the
- * longer, to spare the API server.
+ * The TTL controller annotates each Node with how long its kubelet may cache ConfigMaps and Secrets. Larger clusters
+ * get longer TTLs, to reduce API server load.
  *
  * Upstream: pkg/controller/ttl/ttl_controller.go
- * Left out: going back to a shorter time a little later than upstream does when a cluster shrinks.
+ * Left out: upstream's hysteresis when the cluster shrinks.
  */
 import type { Key } from '../../api/object.ts'
 import { ANNOTATIONS, EXISTENCE } from '../../client/aspects.ts'
@@ -13,7 +13,7 @@ import { patch } from '../ask.ts'
 
 const ANNOTATION = 'node.alpha.kubernetes.io/ttl'
 
-/** Up to so many nodes, so many seconds. */
+/** The TTL for each maximum cluster size. */
 const STEPS: readonly (readonly [nodes: number, seconds: number])[] = [
   [100, 0],
   [500, 15],

@@ -1,5 +1,5 @@
 /**
- * Deletes Jobs that have been over for as long as they said they should be kept.
+ * The TTL-after-finished controller deletes a finished Job once its `ttlSecondsAfterFinished` has expired.
  *
  * Upstream: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go
  */

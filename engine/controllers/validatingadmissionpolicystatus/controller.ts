@@ -1,5 +1,5 @@
 /**
- * Tells the author of a policy, in its status, which of its expressions do not fit the kinds that it looks at.
+ * Type-checks the CEL expressions of each ValidatingAdmissionPolicy, and writes the warnings to its status.
  *
  * Upstream: pkg/controller/validatingadmissionpolicystatus/controller.go
  */

@@ -1,9 +1,9 @@
 /**
- * Brings volumes to the nodes whose Pods want them, and takes them away when nobody there does. It only writes down what shall be attached where;
- * the storage driver does it. A volume that one node writes to is not given to a second one while the first may still write.
+ * The attach/detach controller creates and deletes VolumeAttachments for the volumes that scheduled Pods use. The CSI
+ * driver performs the attachment. A single-node volume is attached to one node at a time.
  *
  * Upstream: pkg/controller/volume/attachdetach, pkg/volume/csi/csi_attacher.go
- * Left out: disks of clouds that are named in the Pod itself.
+ * Left out: inline in-tree cloud volumes.
  */
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import type { CSIDriver, Node, PersistentVolume, Pod, VolumeAttachment } from '../../api/types.generated.ts'
@@ -20,11 +20,9 @@ const VOLUMES = 'persistentvolumes'
 const CLAIMS = 'persistentvolumeclaims'
 export const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 
-/** Some drivers need no attaching. */
+/** A CSIDriver can opt out with `attachRequired: false`. */
 export const isAttached = (view: View, driver: string): boolean =>
   view.get<CSIDriver>('csidrivers.storage.k8s.io', driver)?.spec?.attachRequired !== false
-
-// ---- who wants it, and where it is ----
 
 type Wishes = ReadonlyMap<string, readonly Pod[]>
 
@@ -50,24 +48,20 @@ type NodeVolumes = NonNullable<NonNullable<Node['status']>['volumesAttached']>
 
 const attachedTo = (node: Node | undefined): NodeVolumes => node?.status?.volumesAttached ?? []
 
-/** The node is told what it may mount. */
+/** Updates the node's `volumesAttached`, which allows the kubelet to mount. */
 function tellNode(node: Node, volumes: NodeVolumes): Command {
   return patchStatus('nodes', node, 'strategic', {
     status: { volumesAttached: volumes.length > 0 ? volumes : null },
   })
 }
 
-// ---- what is remembered of a volume ----
-
 interface Memory {
-  /** Since when nobody on a node wants it, although the node still has it mounted. */
+  /** When a detach was first requested, by node. */
   readonly unwanted?: Readonly<Record<string, Millis>>
-  /** Pods that were told why they have to wait. */
+  /** The uids of Pods that already have a Multi-Attach Event. */
   readonly told?: readonly string[]
   readonly tries?: number
 }
-
-// ---- taking away ----
 
 const PATIENCE = minutes(6)
 
@@ -75,7 +69,7 @@ const isOutOfService = ({ spec }: Node): boolean => (spec?.taints ?? []).some(({
 
 const isMounted = (node: Node, name: string): boolean => node.status?.volumesInUse?.includes(name) === true
 
-/** How long it has to stay: for ever while a healthy node has it mounted. */
+/** The delay before detaching. Infinite while a Ready node has the volume mounted. */
 function detachIn(node: Node | undefined, name: string, since: Millis, now: Millis): Millis {
   if (!node || !isMounted(node, name) || isOutOfService(node)) return 0
   return isNodeReady(node) ? Number.POSITIVE_INFINITY : Math.max(0, since + PATIENCE - now)
@@ -88,14 +82,12 @@ function detach(view: View, attachment: VolumeAttachment, name: string): readonl
   return [...told, remove(ATTACHMENTS, attachment)]
 }
 
-// ---- bringing ----
-
 const tell = (pods: readonly Pod[], type: 'Normal' | 'Warning', reason: string, says: string): readonly Command[] =>
   pods.map((pod) => record(pod, type, reason, says))
 
 const LONGEST_PAUSE = seconds(122)
 
-/** An attachment that is asked for: it is there, or fails, or is on its way. */
+/** Reports the success or failure of an existing attachment. */
 function watch(
   view: View,
   volume: PersistentVolume,
@@ -144,11 +136,9 @@ function attachment(volume: PersistentVolume, node: string): Command {
   return create(ATTACHMENTS, undefined, made, { batch: 0 })
 }
 
-// ---- both ----
-
 const LONGEST_WAIT = minutes(2)
 
-/** How long the driver may still take to answer: until then nothing else is done about the volume. */
+/** The remaining attach timeout. No other operation on the volume starts until then. */
 function waitFor({ metadata, status }: VolumeAttachment, now: Millis): Millis {
   if (status?.attached || status?.attachError) return 0
   return Math.max(0, (instantOf(metadata.creationTimestamp) ?? now) + LONGEST_WAIT - now)
@@ -162,7 +152,7 @@ interface Situation {
   readonly memory: Memory
 }
 
-/** What nobody on its node wants any more. */
+/** Detaches the volume from nodes where no Pod uses it. */
 function release(
   { view, volume, wishes, there, memory }: Situation,
   unwanted: Record<string, Millis>,
@@ -180,7 +170,10 @@ function release(
   })
 }
 
-/** A volume for one writer stays where it is, and the others are told once why they have to wait. */
+/**
+ * Attaches the volume where it is needed. If it is attached exclusively elsewhere, each waiting Pod gets one
+ * Multi-Attach Event.
+ */
 function bring({ view, volume, wishes, there, memory }: Situation, told: string[]): readonly Command[] {
   const isFree = there.length === 0
   const isBusy = there.some((one) => isDeleting(one) || waitFor(one, view.now) > 0)
@@ -213,8 +206,6 @@ function reconcile(view: View, name: Key, remembered: unknown): readonly Command
   const next: Memory = { unwanted, told, tries: isFailing ? (memory.tries ?? 0) + 1 : 0 }
   return [{ do: 'remember', value: isCalm ? undefined : next }, ...released, ...brought]
 }
-
-// ---- what leads to which volume ----
 
 const volumeOfClaim = (claim: KubeObject | undefined): readonly Key[] => {
   const name = (claim as { spec?: { volumeName?: string } } | undefined)?.spec?.volumeName

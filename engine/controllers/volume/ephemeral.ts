@@ -1,5 +1,5 @@
 /**
- * A Pod may bring a template for a volume of its own. The claim that is made of it has the Pod as its owner, and goes with it.
+ * The ephemeral volume controller creates a PersistentVolumeClaim, owned by the Pod, for each generic ephemeral volume.
  *
  * Upstream: pkg/controller/volume/ephemeral/controller.go
  */
@@ -45,7 +45,7 @@ export const ephemeralVolumeController: Controller = {
   goesBy: { pods: EXISTENCE },
   watches: {
     pods: ({ key, after }) => (after && templatesOf(after as Pod).length > 0 ? [key] : []),
-    // One that was deleted is made again, if its Pod is still there.
+    // A deleted claim is recreated if its Pod still exists.
     [CLAIMS]: ({ before, after }) => {
       const owner = after ? undefined : before?.metadata.ownerReferences?.find(({ kind }) => kind === 'Pod')
       return owner ? [keyFor(before!.metadata.namespace, owner.name)] : []

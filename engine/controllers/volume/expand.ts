@@ -1,5 +1,6 @@
 /**
- * A claim that asks for more than it has waits for whoever made its volume.
+ * The expand controller records an ExternalExpanding Event for a claim that requests more storage than it has. The CSI
+ * resizer performs the expansion.
  *
  * Upstream: pkg/controller/volume/expand/expand_controller.go
  */
@@ -9,7 +10,6 @@ import type { Command, Controller, View } from '../../client/controller.ts'
 import { compareQuantities, quantityOf } from '../../std/quantity.ts'
 import { record } from '../ask.ts'
 
-/** Whether it wants to grow. */
 export function isGrowing({ spec, status }: PersistentVolumeClaim): boolean {
   const { storage: has } = status?.capacity ?? {}
   const { storage: wanted = '0' } = spec?.resources?.requests ?? {}

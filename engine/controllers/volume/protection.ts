@@ -1,5 +1,6 @@
 /**
- * Volumes and claims that something uses are born with a finalizer. It is taken off here, once they are to go and nobody uses them any more.
+ * The PVC, PV and VolumeAttributesClass protection controllers remove the protection finalizer from a deleted object
+ * once it is no longer in use.
  *
  * Upstream: pkg/controller/volume/{pvcprotection,pvprotection}
  */
@@ -19,13 +20,13 @@ const CLASSES = 'volumeattributesclasses.storage.k8s.io'
 const claimsOf = ({ metadata, spec }: Pod): readonly string[] =>
   (spec.volumes ?? []).flatMap((volume) => claimNameOf(metadata.name, volume) ?? [])
 
-/** Only a Pod that has a node can use it: no kubelet starts one whose claim is to go. */
+/** Only scheduled Pods count, because a kubelet does not start a Pod whose claim is being deleted. */
 const isClaimUsed = (view: View, claim: KubeObject): boolean =>
   view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).some((pod) => pod.spec?.nodeName)
 
 type WithAttributes = PersistentVolume | PersistentVolumeClaim
 
-/** Classes of attributes that a volume has, or shall have. */
+/** The VolumeAttributesClasses that the object uses or requests. */
 function attributesOf(object: KubeObject): readonly Key[] {
   const { spec, status } = object as WithAttributes
   const { currentVolumeAttributesClassName: current, modifyVolumeStatus: next } =
@@ -52,7 +53,7 @@ const protecting =
 
 const whenDeleting = ({ key, after }: Change): readonly Key[] => (after && isDeleting(after) ? [key] : [])
 
-/** What a Pod that is gone has used. */
+/** Enqueues the claims of a deleted Pod. */
 const claimsLeft = ({ before, after }: Change, view: View): readonly Key[] =>
   before && !after
     ? claimsOf(before as Pod)
@@ -75,7 +76,7 @@ export const volumeProtectionController: Controller = {
   reconcile: protecting(VOLUMES, 'kubernetes.io/pv-protection', isVolumeUsed),
 }
 
-/** What no longer has its attributes may have been the last. */
+/** Enqueues the classes that the object no longer references. */
 const classesLeft = ({ before, after }: Change): readonly Key[] => {
   const now = after ? attributesOf(after) : []
   return before ? attributesOf(before).filter((name) => !now.includes(name)) : []

@@ -1,6 +1,6 @@
 /**
- * Who leads: a member that has heard from no leader for a while first asks whether it would be elected, and then for votes in a new term.
- * A vote is given once a term, and only to somebody whose log has all that may be committed.
+ * Raft leader election. After an election timeout, a member runs a pre-vote and then requests votes in a new term.
+ * Members vote once per term, and only for a candidate whose log is up to date.
  *
  * Upstream: go.etcd.io/raft, raft.go (hup, campaign, Step), with PreVote and CheckQuorum as etcd sets them
  */
@@ -12,10 +12,9 @@ import { beginTerm } from './replication.ts'
 
 type Sent<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 
-/** How long a member bears to hear nothing, at least. */
 export const ELECTION_TIMEOUT: Millis = 1000
 
-/** Members lose patience at different moments, so that mostly one of them is alone in asking for votes. */
+/** Timeouts are randomised to avoid split votes. */
 export function onSilence(turn: Turn): void {
   const { member, at } = turn
   const drawn = at.draw('election', member.name, member.term, at.now)
@@ -24,7 +23,7 @@ export function onSilence(turn: Turn): void {
   turn.orders.push({ do: 'after', delay, fact: { type: 'patience/ended', since: at.now } })
 }
 
-/** A leader whom too few answer gives up, for they may have elected another. */
+/** A leader that has lost its quorum steps down (CheckQuorum). */
 export function onPatienceEnded(turn: Turn, since: Millis): void {
   if (turn.member.silentSince !== since) return
   const leads = turn.member.role === 'leader'
@@ -62,7 +61,7 @@ export function onVote(turn: Turn, from: string, { isPre, term, granted }: Sent<
   count(turn)
 }
 
-/** Whoever has heard from a leader a moment ago wants no other. */
+/** A member in recent contact with a leader rejects other candidates. */
 export const isContent = ({ member: { leader, silentSince }, at }: Turn): boolean =>
   leader !== null && (silentSince === null || at.now - silentSince < ELECTION_TIMEOUT)
 

@@ -1,8 +1,8 @@
 /**
- * The members of one cluster and what passes between them. A heartbeat that arrives changes nothing, so none is sent: a member is told
- * when it no longer hears its leader, and when it does again. Heartbeats are sent only while they tell somebody who hears them anything.
+ * A Raft group and its transport. Routine heartbeats are not simulated: a member is notified when it loses or regains
+ * contact with its leader. Heartbeats are sent only while they carry new information.
  *
- * Upstream: go.etcd.io/etcd, server/etcdserver/api/rafthttp, which carries the messages
+ * Upstream: go.etcd.io/etcd, server/etcdserver/api/rafthttp
  */
 import type { At } from '../../std/at.ts'
 import { getSorted, type Sorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
@@ -14,11 +14,11 @@ import { raft } from './raft.ts'
 export type Members = Sorted<Member>
 
 export interface Wires extends At {
-  /** Both are running, and nothing between them is cut. */
+  /** Whether both members are running and not partitioned. */
   readonly hears: (one: string, other: string) => boolean
 }
 
-/** What happened to a member that its own log tells of: about who leads, and about entries that gave way. */
+/** A transition that etcd logs: a vote, a leadership change or a log truncation. */
 export interface Told {
   readonly do: 'tell'
   readonly fact: RaftFact
@@ -27,7 +27,7 @@ export interface Told {
   readonly orders: readonly RaftOrder[]
 }
 
-/** An order and who gave it. */
+/** An effect and the member that produced it. */
 export type Ordered = (RaftOrder | Told) & { readonly by: string }
 
 export type Happened = readonly [Members, readonly Ordered[]]
@@ -39,7 +39,7 @@ const isVote = (fact: RaftFact): boolean => fact.type === 'message/arrived' && f
 const isElsewhere = (before: Member, after: Member): boolean =>
   before.role !== after.role || before.leader !== after.leader || before.term !== after.term
 
-/** Its last entry is gone, or another one stands there. */
+/** Whether the last entry was truncated or overwritten. */
 function hasGivenWay({ log: before }: Member, { log: after }: Member): boolean {
   if (before === after) return false
   const { index, term } = lastPosition(before)
@@ -58,7 +58,7 @@ function takeTurn(members: Members, name: string, fact: RaftFact, wires: Wires, 
 const reachesQuorum = ({ name, membership }: Member, { hears }: Wires): boolean =>
   membership.voters.filter((voter) => hears(name, voter)).length >= quorumOf(membership)
 
-/** Heartbeats reach it, or as a leader answers to them. */
+/** Whether a follower receives heartbeats, or a leader receives responses from a quorum. */
 function isHeard(members: Members, member: Member, wires: Wires): boolean {
   if (member.role === 'leader') return reachesQuorum(member, wires)
   const leader = member.leader === null ? undefined : getSorted(members, member.leader)
@@ -66,14 +66,14 @@ function isHeard(members: Members, member: Member, wires: Wires): boolean {
   return isLed && everyoneIn(leader.membership).includes(member.name)
 }
 
-/** Whoever was taken out is told so by those who stay, and stops. */
+/** A removed member learns of its removal from the leader and stops. */
 const isRemoved = (members: Members, { name }: Member, { hears }: Wires): boolean =>
   !visitSorted(
     members,
     (other) => other.role !== 'leader' || !hears(name, other.name) || everyoneIn(other.membership).includes(name),
   )
 
-/** Whether losing patience would change anything. */
+/** Whether an election timeout would change anything. */
 const isWaiting = (members: Members, member: Member, wires: Wires): boolean =>
   member.leader !== null || (isVoter(member) && reachesQuorum(member, wires) && !isRemoved(members, member, wires))
 
@@ -83,7 +83,7 @@ function silenceOf(members: Members, member: Member, wires: Wires): RaftFact | u
   return !heard && isWaiting(members, member, wires) ? { type: 'silence/began' } : undefined
 }
 
-/** Whether a heartbeat would tell somebody anything: what is in the log, what is committed, who leads. */
+/** Whether a reachable follower lags in log, commit index or leader. */
 function isNews(members: Members, { name, role, term, log, committed, progress }: Member, { hears }: Wires): boolean {
   if (role !== 'leader') return false
   const last = lastIndex(log)
@@ -94,7 +94,7 @@ function isNews(members: Members, { name, role, term, log, committed, progress }
   })
 }
 
-/** Members notice who fell silent and who speaks again. To be called when anything but an entry has changed. */
+/** Detects lost and restored contact. Call it after any change other than a new entry. */
 export function listen(members: Members, wires: Wires): Happened {
   const orders: Ordered[] = []
   let next = members
@@ -109,7 +109,6 @@ export function listen(members: Members, wires: Wires): Happened {
   return [next, orders]
 }
 
-/** One fact happens to a member. */
 export function happenTo(members: Members, name: string, fact: RaftFact, wires: Wires): Happened {
   if (!wires.hears(name, name)) return [members, []]
   const orders: Ordered[] = []
@@ -117,7 +116,7 @@ export function happenTo(members: Members, name: string, fact: RaftFact, wires: 
   return [next, [...orders, ...noticed]]
 }
 
-/** What the members say because of a fact arrives at once, until nobody has anything more to say. */
+/** Handles a fact and delivers all resulting messages synchronously. */
 export function talkOver(members: Members, name: string, fact: RaftFact, wires: Wires): Happened {
   const said: Ordered[] = []
   let next = takeTurn(members, name, fact, wires, said)
@@ -129,20 +128,20 @@ export function talkOver(members: Members, name: string, fact: RaftFact, wires: 
   return [next, rest]
 }
 
-/** The one that a member takes for the leader, if it hears it and it leads. */
+/** The member's leader, if it is reachable and still leads. */
 export function leaderFor(members: Members, name: string, wires: Wires): Member | undefined {
   const { leader } = getSorted(members, name)!
   const found = leader === null ? undefined : getSorted(members, leader)
   return found?.role === 'leader' && wires.hears(name, found.name) ? found : undefined
 }
 
-/** Whether a member can answer: it hears a leader that most voters answer, and that knows what is committed. */
+/** Whether a member can serve requests: its leader has a quorum and has committed an entry in its term. */
 export function isAnswering(members: Members, name: string, wires: Wires): boolean {
   const leader = leaderFor(members, name, wires)
   return leader !== undefined && reachesQuorum(leader, wires) && termAt(leader.log, leader.committed) === leader.term
 }
 
-/** An entry for all. It is committed when more than half of the voters have it; if not, it may be later, or never. */
+/** Proposes an entry. If it does not reach a quorum now, it may be committed later or never. */
 export function propose(
   members: Members,
   leader: Member,

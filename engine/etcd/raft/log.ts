@@ -1,5 +1,5 @@
 /**
- * The log that members agree on. Entries are numbered from 1; old ones are forgotten once their effect is on disk.
+ * The Raft log. Entries are numbered from 1, and applied entries are eventually compacted.
  *
  * Upstream: go.etcd.io/raft, log.go and storage.go
  */
@@ -7,11 +7,11 @@ import { deleteSorted, getSorted, lastKey, type Sorted, setSorted, sortedKeys } 
 
 export interface Membership {
   readonly voters: readonly string[]
-  /** They get every entry and have no vote yet. */
+  /** Learners replicate the log but do not vote. */
   readonly learners: readonly string[]
 }
 
-/** With neither data nor a membership, it is what a new leader begins its term with. */
+/** An entry with neither data nor membership is a new leader's no-op. */
 export interface Entry {
   readonly term: number
   readonly data?: unknown
@@ -24,14 +24,14 @@ export interface Position {
 }
 
 export interface Log {
-  /** The last entry of which only the effect is left. */
+  /** The last compacted entry. */
   readonly snapshot: Position
   readonly entries: Sorted<Entry, number>
 }
 
 export const lastIndex = ({ snapshot, entries }: Log): number => lastKey(entries) ?? snapshot.index
 
-/** Undefined where there is no entry, or no longer. */
+/** Undefined if the entry does not exist or was compacted. */
 export const termAt = ({ snapshot, entries }: Log, index: number): number | undefined =>
   index === snapshot.index ? snapshot.term : getSorted(entries, index)?.term
 
@@ -48,13 +48,11 @@ export const withEntry = (log: Log, index: number, entry: Entry): Log => ({
 const without = (entries: Log['entries'], indexes: readonly number[]): Log['entries'] =>
   indexes.reduce((left, index) => deleteSorted(left, index), entries)
 
-/** The log up to an entry, without those after it. */
 export const upTo = ({ snapshot, entries }: Log, index: number): Log => ({
   snapshot,
   entries: without(entries, sortedKeys(entries, index + 1)),
 })
 
-/** The log after an entry, which stands for all before it. */
 export const from = ({ entries }: Log, snapshot: Position): Log => ({
   snapshot,
   entries: without(entries, sortedKeys(entries, undefined, snapshot.index + 1)),

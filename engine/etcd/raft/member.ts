@@ -1,18 +1,17 @@
 /**
- * A member of an etcd cluster, as raft sees it: what it keeps on its disk, and what it only remembers. Members agree on one log of
- * entries, so that each comes to the same state, as long as more than half of them can speak to one another.
+ * The persistent and volatile Raft state of an etcd member, and the messages between members.
  *
- * Upstream: go.etcd.io/raft (raft.go, tracker); the paper is Diego Ongaro's "In Search of an Understandable Consensus Algorithm"
- * Left out: changes of several members at once (joint consensus), flow control of what is sent.
+ * Upstream: go.etcd.io/raft (raft.go, tracker); see Diego Ongaro's "In Search of an Understandable Consensus Algorithm"
+ * Left out: joint consensus, flow control.
  */
 import type { At } from '../../std/at.ts'
 import { emptySorted, type Sorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Entry, Log, Membership, Position } from './log.ts'
 
-/** What a leader knows of another member's log. */
+/** The leader's view of a follower's log. */
 export interface Progress {
-  /** Up to here it is the same. */
+  /** The highest index known to be replicated. */
   readonly match: number
   readonly next: number
 }
@@ -22,10 +21,10 @@ interface OnDisk {
   readonly term: number
   readonly votedFor: string | null
   readonly log: Log
-  /** Entries up to here will never change; their effect is in the state. */
+  /** The commit index. */
   readonly committed: number
   readonly membership: Membership
-  /** After so many entries, old ones are forgotten. */
+  /** The number of entries that triggers log compaction. */
   readonly snapshotCount: number
 }
 
@@ -33,13 +32,13 @@ interface InMemory {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
   readonly leader: string | null
   readonly votes: Sorted<boolean>
-  /** Of every other member, while this one leads. */
+  /** Per follower, while this member leads. */
   readonly progress: Sorted<Progress>
-  /** Since when it hears from no leader, or as a leader from too few; null while it hears them. */
+  /** When contact with the leader (for a leader: with a quorum) was lost. Null while in contact. */
   readonly silentSince: Millis | null
-  /** To whom this leader hands over as soon as the other has everything. */
+  /** The leadership transferee, which takes over once it has caught up. */
   readonly successor: string | null
-  /** A heartbeat is on the agenda, for it tells somebody something. */
+  /** A heartbeat is scheduled. */
   readonly isBeating: boolean
 }
 
@@ -48,11 +47,11 @@ export type Member = OnDisk & InMemory
 export type Message =
   | {
       readonly type: 'vote/asked'
-      /** Only whether it would be given: who cannot win disturbs nobody with a new term. */
+      /** A pre-vote, which does not increase the term. */
       readonly isPre: boolean
       readonly term: number
       readonly last: Position
-      /** The leader itself wants it so. */
+      /** The leader requested this election. */
       readonly isTransfer: boolean
     }
   | { readonly type: 'vote/answered'; readonly isPre: boolean; readonly term: number; readonly granted: boolean }
@@ -64,7 +63,7 @@ export type Message =
       readonly committed: number
     }
   | { readonly type: 'snapshot/sent'; readonly term: number; readonly upTo: Position; readonly membership: Membership }
-  /** The logs agree up to `index`; or, when refused, not beyond it. */
+  /** If accepted, the logs match up to `index`. Otherwise they do not match beyond it. */
   | { readonly type: 'entries/answered'; readonly term: number; readonly accepted: boolean; readonly index: number }
   | { readonly type: 'campaign/asked'; readonly term: number }
 
@@ -72,9 +71,8 @@ export type RaftFact =
   | { readonly type: 'message/arrived'; readonly from: string; readonly message: Message }
   | { readonly type: 'silence/began' }
   | { readonly type: 'silence/ended' }
-  /** It has heard nothing for as long as it can bear. */
+  /** The election timeout expired. */
   | { readonly type: 'patience/ended'; readonly since: Millis }
-  /** Everyone is told again. */
   | { readonly type: 'heartbeat/due' }
   | { readonly type: 'entry/proposed'; readonly content: Omit<Entry, 'term'> }
   | { readonly type: 'transfer/asked'; readonly to: string }
@@ -82,9 +80,9 @@ export type RaftFact =
 export type RaftOrder =
   | { readonly do: 'send'; readonly to: string; readonly message: Message }
   | { readonly do: 'after'; readonly delay: Millis; readonly fact: RaftFact }
-  /** The entry will never change, and takes effect. */
+  /** Apply a committed entry. */
   | { readonly do: 'apply'; readonly index: number; readonly entry: Entry }
-  /** The effect of all entries up to here comes from the leader. */
+  /** Restore the leader's snapshot at this index. */
   | { readonly do: 'restore'; readonly index: number }
 
 const JUST_STARTED: InMemory = {
@@ -108,7 +106,7 @@ export const newMember = (name: string, membership: Membership, snapshotCount = 
   ...JUST_STARTED,
 })
 
-/** It has what lies on its disk, and nothing else. */
+/** A restart keeps only the persistent state. */
 export const restarted = (member: Member): Member => ({ ...member, ...JUST_STARTED })
 
 export const quorumOf = ({ voters }: Membership): number => Math.floor(voters.length / 2) + 1
@@ -117,7 +115,7 @@ export const everyoneIn = ({ voters, learners }: Membership): readonly string[] 
 
 export const isVoter = ({ name, membership }: Member): boolean => membership.voters.includes(name)
 
-/** A member that changes while one fact happens to it. */
+/** Mutable state while a member handles one fact. */
 export interface Turn {
   member: Member
   readonly at: At
@@ -131,7 +129,7 @@ export const change = (turn: Turn, to: Partial<Member>): void => {
 export const send = (turn: Turn, to: string, message: Message): void =>
   void turn.orders.push({ do: 'send', to, message })
 
-/** Whoever hears of a newer term leads no more, and may vote again. */
+/** A newer term resets the vote. */
 export function follow(turn: Turn, term: number, leader: string | null): void {
   const votedFor = term > turn.member.term ? null : turn.member.votedFor
   change(turn, { ...JUST_STARTED, term, votedFor, leader })

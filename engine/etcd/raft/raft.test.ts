@@ -1,6 +1,6 @@
 /**
- * The five promises of the raft paper, while links are cut, members crash, messages get lost or come late, and members come and go; and
- * two members that break a rule, to see that it would be found.
+ * Checks Raft's five safety properties under partitions, crashes, message loss, delays and membership changes. Two
+ * faulty members show that violations are detected.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -13,13 +13,13 @@ import { everyoneIn, type Member, newMember, type RaftFact, restarted } from './
 
 const NAMES = ['a', 'b', 'c', 'd', 'e']
 
-/** Whoever that is when it happens. */
+/** Resolves to the leader at the time of the action. */
 const LEADER = 'the leader'
 
 interface Due {
   readonly to: string
   readonly fact: RaftFact
-  /** A message; anything else is the member's own, and dies with it. */
+  /** Set for messages. Other facts are timers, which a crash cancels. */
   readonly from?: string
   readonly life: number
 }
@@ -29,7 +29,7 @@ type Deed =
   | { readonly do: 'cut' | 'mend'; readonly who: string; readonly other: string }
   | { readonly do: 'wait'; readonly millis: number }
 
-/** What a member that breaks the rules is made of when it starts again. */
+/** Transforms a member on restart, to inject a bug. */
 type Rebirth = (member: Member) => Member
 
 interface Play {
@@ -38,11 +38,11 @@ interface Play {
   now: number
   down: Set<string>
   cut: Set<string>
-  /** How often each started: what it had on its agenda before is forgotten. */
+  /** Start counts, used to discard timers from before a restart. */
   lives: Record<string, number>
   loses: boolean
   leaders: Map<number, string>
-  /** What took effect, by index, as JSON. */
+  /** Applied entries by index, as JSON. */
   applied: Map<number, string>
   proposals: number
 }
@@ -129,7 +129,7 @@ function wait(play: Play, millis: number): void {
   play.now = until
 }
 
-/** One that leaves, or one that comes back as a learner, or a learner that becomes a voter. */
+/** Removes a voter, adds a learner or promotes a learner. */
 function changed({ voters, learners }: Member['membership'], who: string): Entry['membership'] {
   if (learners.includes(who)) return { voters: [...voters, who], learners: learners.filter((name) => name !== who) }
   if (!voters.includes(who)) return { voters, learners: [...learners, who] }

@@ -1,8 +1,6 @@
 /**
- * A member of an etcd cluster as a component: a message or the want of one happens to it, and out come the member as it is then, what
- * it sends to others, and what takes effect.
- *
- * A leader's heartbeats are not sent. That they arrive changes nothing, so only their absence is a fact; see group.ts.
+ * The Raft state machine of one etcd member: it takes a message or timeout and returns the new state and effects.
+ * Routine heartbeats are not simulated; see group.ts.
  *
  * Upstream: go.etcd.io/raft, raft.go (Step)
  */
@@ -22,12 +20,12 @@ import {
 } from './member.ts'
 import { handOver, onAnswer, onEntries, onSnapshot, propose, tellEveryone } from './replication.ts'
 
-/** What is sent before a new term has begun, or to find out whether it should. */
+/** Pre-vote requests and grants carry a future term that must not be adopted. */
 const isOnlyAsked = (message: Message): boolean =>
   (message.type === 'vote/asked' && message.isPre) ||
   (message.type === 'vote/answered' && message.isPre && message.granted)
 
-/** Somebody who speaks for an older term is told of this one, so that it stops. */
+/** Replies with the current term, so that a stale sender steps down. */
 function onOldMessage(turn: Turn, from: string, message: Message): void {
   const { term } = turn.member
   if (message.type === 'entries/sent' || message.type === 'snapshot/sent')
@@ -56,7 +54,7 @@ function onMessage(turn: Turn, from: string, message: Message): void {
   }
 }
 
-/** Members change one at a time: two majorities that know different members could not be sure to overlap. */
+/** Only one membership change may be pending, so that the old and new quorums overlap. */
 export const isChanging = ({ log, committed }: Member): boolean =>
   sortedValues(log.entries, committed + 1).some(({ membership }) => membership !== undefined)
 

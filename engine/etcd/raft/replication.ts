@@ -1,6 +1,6 @@
 /**
- * How the leader's log becomes everybody's: entries travel with the position before them, and who does not have that position says so,
- * until both logs agree. What more than half of the voters have is committed, and takes effect everywhere in the same order.
+ * Raft log replication. The leader sends entries with the preceding position and backs up until the logs match. An
+ * entry stored by a quorum is committed and applied in order.
  *
  * Upstream: go.etcd.io/raft, raft.go (stepLeader, handleAppendEntries, maybeCommit, restore)
  */
@@ -9,8 +9,6 @@ import { type Entry, lastIndex, from as logFrom, type Position, termAt, upTo, wi
 import { change, everyoneIn, follow, type Message, type Progress, quorumOf, send, type Turn } from './member.ts'
 
 type Sent<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
-
-// ---- a leader ----
 
 const others = ({ member }: Turn): readonly string[] =>
   everyoneIn(member.membership).filter((name) => name !== member.name)
@@ -37,7 +35,7 @@ export const tellEveryone = (turn: Turn): void => {
 const withProgress = (turn: Turn, name: string, progress: Progress): void =>
   change(turn, { progress: setSorted(turn.member.progress, name, progress) })
 
-/** What another member does not have yet, and how far entries are committed. It is taken to arrive, until somebody says otherwise. */
+/** Sends missing entries and the commit index. `next` advances optimistically. */
 function tell(turn: Turn, to: string): void {
   const { term, log, committed, membership, progress } = turn.member
   const known = getSorted(progress, to)!
@@ -67,7 +65,7 @@ export function onAnswer(turn: Turn, name: string, { accepted, index, term }: Se
   handOver(turn)
 }
 
-/** The one that is to lead next has to have everything first. */
+/** Transfers leadership once the transferee has caught up. */
 export function handOver(turn: Turn): void {
   const { successor, progress, log, term } = turn.member
   if (successor === null || getSorted(progress, successor)?.match !== lastIndex(log)) return
@@ -90,8 +88,6 @@ function commitWhatMostHave(turn: Turn): boolean {
   return true
 }
 
-// ---- everybody ----
-
 function commit(turn: Turn, upToIndex: number): void {
   for (let index = turn.member.committed + 1; index <= upToIndex; index++) {
     const entry = getSorted(turn.member.log.entries, index)!
@@ -113,15 +109,13 @@ function becomeOneOf(turn: Turn, membership: NonNullable<Entry['membership']>): 
   if (!membership.voters.includes(turn.member.name)) follow(turn, turn.member.term, null)
 }
 
-/** Half as many are kept for those who are a little behind. */
+/** Keeps half of the snapshot count for slow followers. */
 function forgetOldEntries(turn: Turn): void {
   const { log, committed, snapshotCount } = turn.member
   if (log.entries.size < snapshotCount * 1.5) return
   const index = committed - Math.floor(snapshotCount / 2)
   if (index > log.snapshot.index) change(turn, { log: logFrom(log, { index, term: termAt(log, index)! }) })
 }
-
-// ---- a follower ----
 
 export function onEntries(turn: Turn, leader: string, { after, entries, committed, term }: Sent<'entries/sent'>): void {
   follow(turn, term, leader)
@@ -135,14 +129,14 @@ export function onEntries(turn: Turn, leader: string, { after, entries, committe
   answer(true, last)
 }
 
-/** Nothing of a later term than the leader's entry there can be the same. */
+/** Entries with a later term than the leader's entry cannot match. */
 function lastThatMayAgree({ member: { log, committed } }: Turn, after: Position): number {
   let index = Math.min(after.index - 1, lastIndex(log))
   while (index > committed && termAt(log, index)! > after.term) index--
   return index
 }
 
-/** An entry that another leader left here and never committed gives way, with all after it. */
+/** A conflicting uncommitted entry is truncated, with all entries after it. */
 function take(turn: Turn, index: number, entry: Entry): void {
   const { log } = turn.member
   const term = termAt(log, index)

@@ -1,5 +1,5 @@
 /**
- * A chart: a folder with Chart.yaml, values, templates and the charts that it is made of.
+ * Loads a Helm chart from its files: Chart.yaml, values, templates and subcharts.
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/loader
  */
@@ -15,7 +15,7 @@ import { globPattern } from './glob.ts'
 import { merged } from './tables.ts'
 import { readVersion } from './versions.ts'
 
-/** Texts by their paths below the chart. */
+/** File contents by path, relative to the chart's directory. */
 export type Files = Readonly<Record<string, string>>
 
 export interface Dependency {
@@ -28,7 +28,7 @@ export interface Dependency {
   readonly 'import-values'?: readonly Tree[]
 }
 
-/** Chart.yaml, as it stands there. */
+/** The contents of Chart.yaml. */
 export interface Metadata {
   readonly apiVersion: string
   readonly name: string
@@ -45,13 +45,13 @@ export interface Metadata {
 
 export interface Chart {
   readonly metadata: Metadata
-  /** All there is in the folder. */
+  /** All files of the chart. */
   readonly raw: Files
   readonly values: ValueMap
   readonly schema?: string
-  /** With `templates/` in front. */
+  /** Keyed by paths that start with `templates/`. */
   readonly templates: Files
-  /** What is none of the others: for `.Files` and for people. */
+  /** The remaining files, which templates read through `.Files`. */
   readonly files: Files
   readonly parts: readonly Chart[]
   /** `.Chart.Dependencies`, once conditions and aliases have been applied. */
@@ -71,7 +71,7 @@ function readTable(text: string, what: string): TreeMap {
       )
 }
 
-/** Values out of one text, which may hold several documents. */
+/** Parses a values file, merging its documents if there are several. */
 export const readValues = (text: string, what: string): ValueMap =>
   splitYaml(text)
     .map((part) => fromJson(readTable(part.text, `${what}: cannot unmarshal yaml document`)) as ValueMap)
@@ -149,7 +149,7 @@ const below = (files: Files, folder: string): Files =>
       .map(([path, text]) => [path.slice(folder.length), text]),
   )
 
-/** The charts in `charts/`, by the names of their folders. */
+/** Loads the subcharts in `charts/`, sorted by directory name. */
 function partsOf(files: Files, name: string): readonly Chart[] {
   const inside = below(files, 'charts/')
   const folders = new Set(
@@ -171,7 +171,7 @@ function partOf(files: Files, folder: string, name: string): Chart {
 
 const OWN = /^(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)$|^(templates|charts)\//
 
-/** What the files of a folder say; a fault where they make no chart. */
+/** Loads a chart from its files. Throws a fault if it is invalid. */
 export function chartOf(files: Files): Chart {
   const raw: Files = Object.fromEntries(
     Object.entries(files).map(([path, text]) => [path, text.replace(/^\ufeff/, '')]),
@@ -195,15 +195,13 @@ export function chartOf(files: Files): Chart {
   }
 }
 
-/** Files below `crds/`, which are made before anything else and never changed; those of its parts, too. */
+/** The files under `crds/` of the chart and its subcharts. They are installed first and never upgraded. */
 export function definitionsOf(chart: Chart, path = chart.metadata.name): readonly (readonly [string, string])[] {
   const own = Object.entries(chart.files)
     .filter(([name]) => /^crds\/.*\.(ya?ml|json)$/.test(name))
     .map(([name, text]) => [`${path}/${name}`, text] as const)
   return [...own, ...chart.parts.flatMap((part) => definitionsOf(part, `${path}/charts/${part.metadata.name}`))]
 }
-
-// ---- .helmignore -------------------------------------------------------------------------------
 
 interface Rule {
   readonly pattern: ReturnType<typeof globPattern>
@@ -222,7 +220,7 @@ function ruleOf(line: string): Rule {
   }
 }
 
-/** Whether a chart does without this path, as its `.helmignore` says. */
+/** Builds a predicate for the paths that `.helmignore` excludes. */
 export function ignoring(text: string): (path: string, isFolder: boolean) => boolean {
   const lines = text.split('\n').map((line) => line.trim())
   const rules = [...lines.filter((line) => line !== '' && !line.startsWith('#')), 'templates/.?*'].map(ruleOf)
@@ -238,7 +236,7 @@ export function ignoring(text: string): (path: string, isFolder: boolean) => boo
 
 export const isLibrary = ({ metadata }: Chart): boolean => metadata.type?.toLowerCase() === 'library'
 
-/** `Chart.AppVersion` and its like: every field of the metadata, there or not. */
+/** The `.Chart` object of templates, with zero values for missing fields. */
 export function metadataValue({ metadata, enabledDependencies }: Chart, isRoot: boolean): Value {
   const given = fromJson({ ...metadata, dependencies: enabledDependencies ?? [] } as unknown as TreeMap) as ValueMap
   const text = (key: string): Value => given[key] ?? ''

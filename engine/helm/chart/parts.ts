@@ -1,5 +1,5 @@
 /**
- * Charts made of charts: which of them take part, under which names, and what values each of them sees.
+ * Processes chart dependencies: which subcharts are enabled, their aliases, and the values that each one receives.
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/dependencies.go, pkg/chart/common/util/coalesce.go
  */
@@ -12,7 +12,7 @@ import { readConstraint, readVersion, satisfies } from './versions.ts'
 const COALESCING: Laying = { keepsNulls: false }
 const MERGING: Laying = { keepsNulls: true }
 
-/** Values under `global` are seen by every part. What the whole says counts more. */
+/** Copies `global` values into a subchart. The parent's values take precedence. */
 function passGlobals(to: Table, from: Table): void {
   const [own, theirs] = [to.global ?? {}, from.global ?? {}]
   if (!isTable(own) || !isTable(theirs)) return
@@ -32,7 +32,7 @@ function laidOver(chart: Chart, over: Table, laying: Laying): Table {
   return over
 }
 
-/** All values of a chart and its parts, with what somebody set on top. */
+/** Coalesces the user's values with the defaults of a chart and its subcharts. */
 export const valuesOf = (chart: Chart, set: ValueMap): ValueMap => laidOver(chart, copyOf(set) as Table, COALESCING)
 
 const isWanted = (wish: string | undefined, version: string): boolean => {
@@ -47,7 +47,7 @@ const isMeant = ({ metadata }: Chart, { name, version }: Dependency): boolean =>
 const namedAs = (part: Chart, { alias }: Dependency): Chart =>
   alias ? { ...part, metadata: { ...part.metadata, name: alias } } : part
 
-/** The first condition that is there decides; without one, the tags do. */
+/** The first condition path that holds a boolean decides. Otherwise the tags do. */
 function isEnabled({ condition = '', tags = [] }: Dependency, values: ValueMap, path: string): boolean {
   for (const place of condition.trim().split(',').filter(Boolean)) {
     const value = valueAt(values, path + place)
@@ -57,7 +57,7 @@ function isEnabled({ condition = '', tags = [] }: Dependency, values: ValueMap, 
   return told.includes(true) || !told.includes(false)
 }
 
-/** The chart with those parts only that take part, each under the name that this chart gives it. */
+/** Removes disabled subcharts, and applies aliases and `import-values`. */
 export function withWantedParts(chart: Chart, set: ValueMap, path = ''): Chart {
   const { dependencies } = chart.metadata
   if (!dependencies) return chart
@@ -82,7 +82,7 @@ export function withWantedParts(chart: Chart, set: ValueMap, path = ''): Chart {
 const nested = (path: string, value: Value): Value =>
   path === '.' ? value : path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), value)
 
-/** `import-values`: what a part exports becomes a value of the whole. */
+/** `import-values`: copies a subchart's values into its parent's. */
 function withImports(chart: Chart): Chart {
   const dependencies = (chart.metadata.dependencies ?? []).filter((dependency) => dependency['import-values'])
   if (dependencies.length === 0) return chart
@@ -100,7 +100,7 @@ function withImports(chart: Chart): Chart {
   return { ...chart, values: layOver(values, imported, MERGING) }
 }
 
-/** Parts that Chart.yaml names and the folder has not. */
+/** The dependencies that Chart.yaml declares and `charts/` lacks. */
 export const missingParts = ({ metadata, parts }: Chart): readonly string[] =>
   (metadata.dependencies ?? [])
     .map(({ name }) => name)

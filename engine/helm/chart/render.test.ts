@@ -1,4 +1,4 @@
-/** Templates that the real Helm 4.2.0 was given, and what it printed, or how it refused. */
+/** Compares rendering with the recorded output and errors of Helm 4.2.0. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -46,7 +46,7 @@ function printed(template: string): string {
   return isFault(files) ? `Error: ${files.fault}` : files['t/templates/x.yaml']!.trim()
 }
 
-/** What the heads of our files say is left out: unsigned numbers, bytes, passwords as `htpasswd` makes them. */
+/** Skips the features that file headers list as left out, such as unsigned numbers, bytes and `htpasswd` hashes. */
 const LEFT_OUT =
   /uint|\[120 61 49|htpasswd|trunc 3 "äöü"|a1b2C3|range \$a, 5|\{\{ -\.Values|'''|upper"b"|else if \.Values\.b \}\}\{\{ end|fromYaml "a: \{"/
 

@@ -1,8 +1,9 @@
 /**
- * Renders a chart: each file below `templates/` becomes text, and all of them know one another's named templates.
+ * Helm's template engine. It renders every file under `templates/`; named templates are shared by the chart and its
+ * subcharts.
  *
  * Upstream: helm.sh/helm/v4/pkg/engine
- * Left out: bytes of files that are no text.
+ * Left out: binary files.
  */
 
 import { BUILT_IN } from '../../lang/go-template/built-in.ts'
@@ -35,14 +36,14 @@ import { TEXTS } from '../functions/texts.ts'
 import { type Chart, type Files, isLibrary, metadataValue } from './chart.ts'
 import { globPattern } from './glob.ts'
 
-/** What templates can learn about the world. */
+/** The environment that templates can observe. */
 export interface Surroundings {
   readonly draw: Draw
   readonly nowUnix: Millis
   readonly capabilities: Value
-  /** An object or a list of the cluster; an empty map where there is none, or nobody to ask. */
+  /** Gets or lists cluster objects. Returns an empty map if there is no match or no cluster. */
   readonly lookup: (apiVersion: string, kind: string, namespace: string, name: string) => Value
-  /** What is required may be missing, and nothing fails by the chart's own will. */
+  /** In lint mode, `required` and `fail` do not raise errors. */
   readonly isLint?: boolean
 }
 
@@ -56,10 +57,10 @@ export interface ReleaseFacts {
 const UNDER_WAY = 'HELM_ERR_START'
 const OVER = 'HELM_ERR_END'
 
-/** What a chart says itself is told without the place in Go's words. */
+/** Marks an error from `fail` or `required`, so that it is reported without Go's template details. */
 const ownWords = (message: string): never => fail(`${UNDER_WAY}${message}${OVER}`)
 
-/** Upstream's is 1000, for which not every stack is high enough. */
+/** Upstream's limit is 1000, which can overflow a JavaScript stack. */
 const MOST_NESTED = 200
 
 const ROOT = 'gotpl'
@@ -120,8 +121,6 @@ function emptySet({ draw, nowUnix, lookup, isLint = false }: Surroundings): Temp
   return setWith({ ...STEADY, ...datesAt(nowUnix), ...chanceFrom(draw, nowUnix), ...own })
 }
 
-// ---- what a template sees ----------------------------------------------------------------------
-
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 const asTable = (files: Files, write: (text: string) => string): string =>
@@ -158,7 +157,7 @@ interface Renderable {
   readonly scope: Record<string, Value>
 }
 
-/** The templates of a chart and its parts, each with what it sees. */
+/** Collects the templates of a chart and its subcharts, each with its scope. */
 function renderables(
   chart: Chart,
   values: Value,
@@ -187,11 +186,9 @@ function renderables(
 
 const depthOf = (path: string): number => path.split('/').length
 
-/** The deepest first, so that what stands higher up counts where a name is defined twice. */
+/** Deeper paths are parsed first, so a parent's named template overrides a subchart's. */
 const inParsingOrder = (paths: Iterable<string>): readonly string[] =>
   [...paths].sort((a, b) => depthOf(b) - depthOf(a) || (a < b ? 1 : -1))
-
-// ---- faults ------------------------------------------------------------------------------------
 
 function parseFaultText(path: string, { fault }: Fault): string {
   const words = fault.split(': ')
@@ -202,7 +199,7 @@ const EXECUTING = /^template: (.*?): executing ("[^"]*") at <(.*?)>: ([\s\S]*)$/
 
 const beforeNext = (message: string): string => message.replace(/ template:[\s\S]*$/, '')
 
-/** One template's part in what went wrong; undefined for words that no template said. */
+/** Formats one frame of a template error. Undefined if the error did not come from a template. */
 function stepOf({ fault }: Fault): string | undefined {
   if (fault.startsWith('template: no template ')) return `${fault}\n`
   const [, place, name, words, message] = EXECUTING.exec(fault) ?? []
@@ -211,7 +208,7 @@ function stepOf({ fault }: Fault): string | undefined {
   return where === undefined ? undefined : `${where}\n  ${beforeNext(what!)}\n`
 }
 
-/** From the template that was asked for to the one in which it happened. */
+/** Formats an execution error as a trace from the outermost template to the failing one. */
 function executionFaultText(fault: Fault): string {
   const [, place, rest] = /^[^:]*: (.*?): ([\s\S]*)$/.exec(fault.fault) ?? []
   const own = new RegExp(`${UNDER_WAY}([\\s\\S]*)${OVER}`).exec(rest ?? '')
@@ -225,9 +222,7 @@ function executionFaultText(fault: Fault): string {
   return steps.join('').trim()
 }
 
-// ------------------------------------------------------------------------------------------------
-
-/** Rendered texts by the paths of their templates: `web/templates/service.yaml`. */
+/** Returns the rendered text by template path, such as `web/templates/service.yaml`. */
 export function render(chart: Chart, values: ValueMap, release: ReleaseFacts, surroundings: Surroundings): Files {
   const { name, namespace, revision, isUpgrade } = release
   const shared: ValueMap = {

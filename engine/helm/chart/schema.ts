@@ -1,8 +1,9 @@
 /**
- * `values.schema.json`: what values may be, as the chart's author has written it down.
+ * Validates a chart's values against its `values.schema.json`.
  *
- * Upstream: github.com/santhosh-tekuri/jsonschema/v6.
- * Left out: references to other documents, `format`, `unevaluatedProperties` and `unevaluatedItems`. They accept every value.
+ * Upstream: github.com/santhosh-tekuri/jsonschema/v6
+ * Left out: references to other documents, `format`, `unevaluatedProperties` and `unevaluatedItems`. They accept every
+ * value.
  */
 
 import { fail, isFault, recovering } from '../../lang/go-template/fault.ts'
@@ -40,7 +41,7 @@ const same = (a: Value, b: unknown): boolean => sameTree(toTree(a), b as Tree)
 
 type Rule = (value: Value, wanted: never) => string | undefined | false
 
-/** One word of a schema each, and what is said when a value does not keep to it. */
+/** One validator per JSON Schema keyword. Each returns an error message if the value violates it. */
 const RULES: Readonly<Record<string, Rule>> = {
   enum: (value, words: readonly unknown[]) =>
     !words.some((word) => same(value, word)) &&
@@ -221,7 +222,7 @@ function validate(values: ValueMap, { schema, metadata }: Chart): readonly Probl
 const told = ({ place, says, inner = [] }: Problem, indent = ''): string =>
   `${indent}- at '${place}': ${says}\n${inner.map((one) => told(one, `${indent}  `)).join('')}`
 
-/** What is wrong with the values of a chart and its parts; nothing where nobody has said what they may be. */
+/** Validates the values of a chart and its subcharts. Returns the formatted errors, or an empty string. */
 export function problemsWith(chart: Chart, values: ValueMap): string {
   const problems = validate(values, chart)
   const own = problems.length > 0 ? `${chart.metadata.name}:\n${problems.map((problem) => told(problem)).join('')}` : ''

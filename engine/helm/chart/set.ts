@@ -1,5 +1,5 @@
 /**
- * Values on the command line: `--set a.b=1,list[0].name=x,words={a,b}`.
+ * Parses values on the command line: `--set a.b=1,list[0].name=x,words={a,b}`.
  *
  * Upstream: helm.sh/helm/v4/pkg/strvals
  */
@@ -11,7 +11,7 @@ import type { Tree } from '../../std/tree.ts'
 import { fromJson } from '../functions/formats.ts'
 import { isTable, type Table } from './tables.ts'
 
-/** What the letters behind `=` mean: a typed value, a text, the text of a file. */
+/** Converts the text after `=` into a value: typed, a string, or a file's content. */
 export type Meaning = (text: string) => Value
 
 interface Reader {
@@ -22,11 +22,11 @@ interface Reader {
 
 interface Cut {
   readonly text: string
-  /** The letter that ended it; undefined at the end of the line. */
+  /** The delimiter that ended the token. Undefined at the end of the input. */
   readonly stop: string | undefined
 }
 
-/** Up to one of these letters, which is taken, too. A backslash protects the next one. */
+/** Reads up to one of the delimiters and consumes it. A backslash escapes the next character. */
 function until(reader: Reader, stops: string): Cut {
   let text = ''
   while (reader.at < reader.letters.length) {
@@ -40,7 +40,7 @@ function until(reader: Reader, stops: string): Cut {
 
 const WHOLE = /^[-+]?[1-9]\d*$|^-0\d*$/
 
-/** Words and whole numbers are told by their looks; everything else is text. */
+/** Infers booleans, null and integers. Everything else is a string. */
 export function typedValue(text: string): Value {
   const word = text.toLowerCase()
   if (word === 'true' || word === 'false') return word === 'true'
@@ -125,7 +125,7 @@ function readValue(reader: Reader): Value {
   }
 }
 
-/** One value of JSON, as long as it makes sense. */
+/** Reads the longest valid JSON value that ends at a comma or at the end of the input. */
 function readJsonValue(reader: Reader): Value {
   const rest = reader.letters.slice(reader.at).join('')
   const empty = /^\s*(,|$)/.exec(rest)?.[0]
@@ -150,13 +150,13 @@ function parsed(text: string): Tree | undefined {
   }
 }
 
-/** Puts what a line says into a table. */
+/** Parses a --set argument into a table. */
 export function setInto(table: Table, line: string, meaning: Reader['meaning']): void {
   const reader: Reader = { letters: [...line], meaning, at: 0 }
   while (reader.at < reader.letters.length) readKey(reader, table)
 }
 
-/** `--set-literal`: everything behind the first `=` is the value. */
+/** `--set-literal`: everything after the first `=` is the value. */
 export function setLiterally(table: Table, line: string): void {
   const equals = line.indexOf('=')
   if (equals < 0) fail(`key ${goQuote(line)} has no value`)

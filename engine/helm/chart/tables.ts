@@ -1,12 +1,12 @@
 /**
- * Values of charts, laid over one another: what somebody sets counts more than what the chart says, maps are merged, everything else is
- * replaced, and null takes a key away.
+ * Merges and coalesces chart values. Overrides take precedence over defaults, maps are merged, other values are
+ * replaced, and null deletes a key.
  *
  * Upstream: helm.sh/helm/v4/pkg/chart/common/util/coalesce.go, pkg/chart/v2/loader
  */
 import { isInt, isList, isMap, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 
-/** A map that grows while values are put together; nobody else holds it. */
+/** A mutable map that is private to the code that merges values. */
 export type Table = Record<string, Value>
 
 export const isTable = (value: Value): value is Table => isMap(value)
@@ -17,7 +17,7 @@ export const copyOf = <Copied extends Value>(value: Copied): Copied => {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copyOf(item)])) as ValueMap as Copied
 }
 
-/** Both, where the second counts. Null stays null, for those who lay it over more. */
+/** Merges two maps; the second takes precedence. Nulls are kept for later coalescing. */
 export function merged(under: ValueMap, over: ValueMap): ValueMap {
   const all: Table = { ...under }
   for (const [key, value] of Object.entries(over)) {
@@ -35,12 +35,14 @@ function dropNulls(table: Table): Table {
   return table
 }
 
-/** How null is meant: as a wish to have none, or as something to be passed on. */
+/** Whether null is preserved, or deletes the key. */
 export interface Laying {
   readonly keepsNulls: boolean
 }
 
-/** Fills a table with what lies under it. Null over a value takes that value away. */
+/**
+ * Fills `overrides` in place with missing values from `base`. A null override deletes the key unless nulls are kept.
+ */
 export function layOver(over: Table, under: Table, laying: Laying): Table {
   for (const [key, value] of Object.entries(under)) {
     const known = over[key]
@@ -51,7 +53,7 @@ export function layOver(over: Table, under: Table, laying: Laying): Table {
   return over
 }
 
-/** What lies under a chart's own values, key by key. */
+/** Fills `overrides` in place with a chart's default values. */
 export function layOverDefaults(over: Table, defaults: ValueMap, parts: readonly string[], laying: Laying): Table {
   for (const [key, value] of Object.entries(copyOf(defaults))) {
     const known = over[key]
@@ -67,7 +69,7 @@ export function layOverDefaults(over: Table, defaults: ValueMap, parts: readonly
   return over
 }
 
-/** What stands at `a.b.c`; undefined where the way ends before. */
+/** The value at `a.b.c`, or undefined if the path does not exist. */
 export function valueAt(table: Value, path: string): Value {
   let here = table
   for (const key of path.split('.')) {

@@ -1,6 +1,6 @@
 /**
- * Versions of charts and of clusters, and what is wanted of them: `^1.2`, `>=1.25.0-0 <2`, `~1.4 || 2.x`. A version that is not
- * released yet only counts where the wish names one, too.
+ * Semantic versions and constraints such as `^1.2`, `>=1.25.0-0 <2` and `~1.4 || 2.x`. A prerelease matches only if the
+ * constraint includes a prerelease.
  *
  * Upstream: github.com/Masterminds/semver/v3
  */
@@ -53,15 +53,15 @@ export const compareVersions = (a: Version, b: Version): number =>
   Math.sign(a.patch - b.patch) ||
   comparePrereleases(a.prerelease, b.prerelease)
 
-/** One comparison: `>=1.2`, of which the patch is not said. */
+/** One comparison, such as `>=1.2`. */
 interface Wish {
   readonly operator: string
   readonly version: Version
-  /** How many of the three numbers are said. */
+  /** How many of major, minor and patch are specified. */
   readonly said: number
 }
 
-/** Any of these, each of which must hold as a whole. */
+/** Alternatives, each a group of comparisons that must all hold. */
 export type Constraint = readonly (readonly Wish[])[]
 
 const NUMBER = '(?:\\d+|[xX*])'
@@ -80,7 +80,7 @@ function wishOf(text: string): Wish {
   return { operator, said, version: { major, minor, patch, prerelease, metadata: '', original: text } }
 }
 
-/** Undefined where it is none. */
+/** Returns undefined if the constraint is invalid. */
 export function readConstraint(text: string): Constraint | undefined {
   const parts = text.replace(HYPHENS, '>=$1 <=$2').split('||')
   if (parts.some((part) => !ALL.test(part))) return undefined
@@ -95,7 +95,7 @@ const next = (version: Version, place: number): Version => ({
   prerelease: '',
 })
 
-/** The number that a caret lets no more than stay: the first that is not 0. */
+/** The index of the component that a caret holds fixed: the first non-zero one. */
 function caretPlace({ version: { major, minor }, said }: Wish): number {
   if (major > 0 || said < 2) return 0
   return minor > 0 || said < 3 ? 1 : 2

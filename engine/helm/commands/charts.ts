@@ -1,8 +1,8 @@
 /**
- * Commands about charts: template, lint, show, create, repo, search.
+ * The chart commands: `helm template`, `lint`, `show`, `create`, `repo` and `search`.
  *
  * Upstream: helm.sh/helm/v4/pkg/cmd, pkg/chart/v2/lint
- * Left out: `search hub`, and what `lint` says of old API versions.
+ * Left out: `search hub`, and lint warnings about deprecated Kubernetes API versions.
  */
 import { absolutePath } from '../../kubectl/paths.ts'
 import { say } from '../../kubectl/session.ts'
@@ -35,8 +35,6 @@ import { DEPENDENCY_COMMANDS } from './dependencies.ts'
 import { PACKAGE_COMMANDS } from './packages.ts'
 import { checkOnlyName, nameAndChart, usableChart } from './releases.ts'
 
-// ---- template ----------------------------------------------------------------------------------
-
 const HINT = '\n\nUse --debug flag to render out invalid YAML'
 
 function templated(work: Work, name: string, chart: Chart): Rendered {
@@ -56,7 +54,7 @@ function templated(work: Work, name: string, chart: Chart): Rendered {
   return fail(isOwn || work.flags.on('debug') ? made.fault : made.fault + HINT)
 }
 
-/** Only what came from the files that were named. */
+/** Keeps only the manifests from the templates that --show-only names. */
 function onlyFrom(text: string, paths: readonly string[]): string {
   const parts = splitManifests(text)
   return paths
@@ -82,8 +80,6 @@ function template(work: Work): void {
   const text = `${(first + manifestText(made.manifests)).trim()}\n${hooksText}`
   say(session, flags.list('show-only').length > 0 ? onlyFrom(text, flags.list('show-only')) : text)
 }
-
-// ---- lint --------------------------------------------------------------------------------------
 
 type Finding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', place: string, message: string]
 
@@ -162,8 +158,6 @@ function lint(work: Work): void {
   if (!flags.on('quiet')) say(session, `${summary}\n`)
 }
 
-// ---- show, create, pull ------------------------------------------------------------------------
-
 const README = /^readme(\.md|\.txt)?$/i
 
 const metadataText = ({ metadata }: Chart): string => formatYaml(metadata as unknown as TreeMap)
@@ -196,8 +190,6 @@ function create(work: Work): void {
   if (work.session.client.files.list(above) === undefined) fail(`stat ${above}: no such file or directory`)
   writeChart(work, folder, scaffold(name))
 }
-
-// ---- repositories ------------------------------------------------------------------------------
 
 function addRepository(work: Work): void {
   const [name = '', url = ''] = work.args
@@ -335,8 +327,6 @@ function hitsIn(repository: string, charts: readonly Chart[], word: string): rea
       description: metadata.description ?? '',
     }))
 }
-
-// ------------------------------------------------------------------------------------------------
 
 const group = (
   name: string,

@@ -1,5 +1,5 @@
 /**
- * `helm dependency`: the charts that a chart is made of, packed in its folder `charts/`.
+ * `helm dependency`: lists a chart's dependencies and downloads them as archives into `charts/`.
  *
  * Upstream: helm.sh/helm/v4/pkg/downloader/manager.go, internal/resolver/resolver.go, pkg/action/dependency.go
  */
@@ -24,8 +24,6 @@ function folderOfArgument(work: Work, context = ''): string {
   const path = partFolder(work)
   return folderOf(work, path) ?? fail(`${context}stat ${path}: no such file or directory`)
 }
-
-// ---- list --------------------------------------------------------------------------------------
 
 const packagesIn = (work: Work, folder: string): readonly string[] =>
   (work.session.client.files.list(`${folder}/charts`) ?? []).filter((name) => name.endsWith('.tgz'))
@@ -55,8 +53,6 @@ function listParts(work: Work): void {
 
 const folderToFill = (work: Work): string => folderOfArgument(work, `could not find ${partFolder(work)}: `)
 
-// ---- build and update --------------------------------------------------------------------------
-
 const isLocal = ({ repository = '' }: Dependency): boolean => repository === '' || repository.startsWith('file://')
 
 const aliasIn = (repository: string): string | undefined => /^(?:@|alias:)(.+)$/.exec(repository)?.[1]
@@ -67,7 +63,7 @@ function addressOf(work: Work, { name, repository = '' }: Dependency): string {
   return url || fail(`no repository definition for ${repository || name}`)
 }
 
-/** One of the charts, as it is to lie in `charts/`. */
+/** Resolves a dependency to a chart, from a repository or a `file://` path. */
 function found(work: Work, folder: string, part: Dependency): Chart {
   const { name, version = '', repository = '' } = part
   if (!repository.startsWith('file://')) {
@@ -78,7 +74,7 @@ function found(work: Work, folder: string, part: Dependency): Chart {
   return path === undefined ? fail(`directory ${repository.slice(7)} not found`) : chartIn(work, path)
 }
 
-/** As Go writes them down before it counts. */
+/** Serializes dependencies as Go does before hashing them. */
 const listed = (parts: readonly Dependency[]): Tree =>
   parts.map(({ name, version, repository = '', ...more }) => ({
     name,
@@ -87,7 +83,7 @@ const listed = (parts: readonly Dependency[]): Tree =>
     ...more,
   }))
 
-/** Tells whether what was wished has changed since. */
+/** The Chart.lock digest, which detects changes to the declared dependencies. */
 const digestOf = (wished: readonly Dependency[], locked: readonly Dependency[]): string =>
   `sha256:${sha256(goJsonOf([listed(wished), listed(locked)], { keepOrder: true }))}`
 
@@ -96,7 +92,7 @@ const isKnown = (work: Work, part: Dependency): boolean =>
   aliasIn(part.repository!) !== undefined ||
   repositoriesOf(work).some(({ url }) => url.replace(/\/+$/, '') === part.repository!.replace(/\/+$/, ''))
 
-/** What all repositories have by now: those that have names, and those that only the chart knows. */
+/** Refreshes the repository indexes, both the configured ones and those that only the chart names. */
 function refresh(work: Work, parts: readonly Dependency[]): void {
   const strange = [...new Set(parts.filter((part) => !isKnown(work, part)).map(({ repository }) => repository!))]
   if (strange.length > 0) say(work.session, 'Getting updates for unmanaged Helm repositories...\n')
@@ -108,7 +104,7 @@ function refresh(work: Work, parts: readonly Dependency[]): void {
   if (known.length > 0 && !work.flags.on('skip-refresh')) refreshed(work, known)
 }
 
-/** Puts packages into `charts/`, and takes out those of other versions. */
+/** Writes the archives into `charts/` and deletes outdated ones. */
 function fetched(work: Work, folder: string, parts: readonly Dependency[], isQuiet: boolean): readonly Dependency[] {
   const { client } = work.session
   const tell = (text: string): void => (isQuiet ? undefined : say(work.session, text))
@@ -128,7 +124,7 @@ function fetched(work: Work, folder: string, parts: readonly Dependency[], isQui
   }))
 }
 
-/** Looks for the newest that fit, and keeps in mind which they are. */
+/** Downloads the newest matching versions and records them in Chart.lock. */
 export function updateParts(work: Work, folder: string, isQuiet = false): void {
   const parts = chartIn(work, folder).metadata.dependencies ?? []
   if (parts.length === 0) return
@@ -138,7 +134,7 @@ export function updateParts(work: Work, folder: string, isQuiet = false): void {
   work.session.client.files.write(`${folder}/Chart.lock`, formatYaml(lock as unknown as Tree, { keepOrder: true }))
 }
 
-/** Fetches again what was found the last time. */
+/** Downloads the versions recorded in Chart.lock. */
 function build(work: Work): void {
   const folder = folderToFill(work)
   const text = work.session.client.files.read(`${folder}/Chart.lock`)

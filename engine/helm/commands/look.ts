@@ -1,5 +1,5 @@
 /**
- * Commands that look at releases: list, status, history, get.
+ * The commands that read releases: `helm list`, `status`, `history` and `get`.
  *
  * Upstream: helm.sh/helm/v4/pkg/cmd
  */
@@ -23,8 +23,6 @@ import { atText, chartName, printAs, releaseData, releaseText, whenText } from '
 import { historyOf, type Release, releaseOf, releasesIn } from '../releases.ts'
 import { tableText } from '../table.ts'
 import { type HelmCommand, namespaceOf, type Work } from '../work.ts'
-
-// ---- list --------------------------------------------------------------------------------------
 
 const STATES = ['deployed', 'failed', 'superseded', 'uninstalled', 'uninstalling', 'pending'] as const
 
@@ -85,8 +83,6 @@ function list(work: Work): void {
   )
 }
 
-// ---- status ------------------------------------------------------------------------------------
-
 const tableOf = (columns: Columns): string => alignRows([columns.headers, ...columns.rows])
 
 function asked(work: Work, path: string, query: Readonly<Record<string, string>> = {}): TreeMap | undefined {
@@ -112,7 +108,7 @@ function relatedPods(work: Work, { resource, namespace, object }: Item): TreeMap
   return asked(work, `/api/v1/namespaces/${namespace}/pods`, { labelSelector })
 }
 
-/** Each kind's objects as kubectl lists them, and the Pods behind them. */
+/** The RESOURCES section: a table for each kind, and the Pods that the workloads select. */
 function resourcesText(work: Work, release: Release): string {
   const sections = new Map<string, string>()
   const add = (title: string, table: TreeMap | undefined): void => {
@@ -133,8 +129,6 @@ function status(work: Work): void {
   )
 }
 
-// ---- history -----------------------------------------------------------------------------------
-
 function history(work: Work): void {
   const found = historyOf(work, namespaceOf(work), work.args[0]!).slice(-work.flags.number('max'))
   const rows = found.map((release) => ({
@@ -154,12 +148,10 @@ function history(work: Work): void {
   )
 }
 
-// ---- get ---------------------------------------------------------------------------------------
-
 const askedFor = (work: Work): Release =>
   releaseOf(work, namespaceOf(work), work.args[0]!, work.flags.number('revision'))
 
-/** The chart's values with those that were set on top. */
+/** The chart's default values, coalesced with the user-supplied ones. */
 function allValues({ chart, config = {} }: Release): Tree {
   const over = fromJson(config) as Table
   return toTree(layOver({ ...over }, fromJson(chart.values) as ValueMap as Table, { keepsNulls: false }))
@@ -259,8 +251,6 @@ const GET: readonly HelmCommand[] = [
     all: { kind: 'bool', short: 'a', help: 'include the default values of the chart' },
   }),
 ]
-
-// ------------------------------------------------------------------------------------------------
 
 const state = (name: string): HelmCommand['flags'][string] => ({ kind: 'bool', help: `only releases that are ${name}` })
 

@@ -1,8 +1,8 @@
 /**
- * `helm package` and `helm pull`: charts as files that can be passed on.
+ * `helm package` and `helm pull`: write charts as archives.
  *
  * Upstream: helm.sh/helm/v4/pkg/action/package.go, pull.go
- * Left out: signatures.
+ * Left out: provenance signatures.
  */
 import { absolutePath, joinPath } from '../../kubectl/paths.ts'
 import { say } from '../../kubectl/session.ts'
@@ -16,7 +16,7 @@ import { packageName, packed } from '../package.ts'
 import type { HelmCommand, Work } from '../work.ts'
 import { updateParts } from './dependencies.ts'
 
-/** Where a package is written, as it is told. */
+/** Writes the archive and returns the path to print. */
 function written(work: Work, chart: Chart): string {
   const { client } = work.session
   const destination = work.flags.text('destination')

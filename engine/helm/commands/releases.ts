@@ -1,5 +1,5 @@
 /**
- * Commands that make and change releases: install, upgrade, rollback, uninstall, test.
+ * The commands that change releases: `helm install`, `upgrade`, `rollback`, `uninstall` and `test`.
  *
  * Upstream: helm.sh/helm/v4/pkg/cmd
  */
@@ -35,8 +35,6 @@ import {
 import { checkParts, rendered, surroundingsOf, valuesGiven, within } from '../render-release.ts'
 import { find, type HelmCommand, instantText, log, namespaceOf, type Waits, type Work } from '../work.ts'
 
-// ---- what was asked for ------------------------------------------------------------------------
-
 type DryRun = 'none' | 'client' | 'server'
 
 export function dryRunOf(work: Work): DryRun {
@@ -63,7 +61,7 @@ export function checkName(name: string): void {
     )
 }
 
-/** The release's name and the chart's. */
+/** Returns the release name and the chart reference from the arguments. */
 export function nameAndChart({ args, flags, session }: Work, usual?: string): readonly [string, string] {
   if (args.length > 2) return fail(`expected at most two arguments, unexpected arguments: ${args.slice(2).join(', ')}`)
   if (args.length === 2 && flags.on('generate-name')) return fail('cannot set --generate-name and also specify a name')
@@ -82,11 +80,9 @@ export function usableChart(work: Work, reference: string): Chart {
   return chart
 }
 
-// ---- install -----------------------------------------------------------------------------------
-
 const ERROR_LOGGED = 'release name check failed'
 
-/** What is wrong with a name is logged, too. */
+/** Runs a release name check, and logs its error before failing. */
 function checkedName(work: Work, check: () => void): void {
   const problem = orFault(check)
   if (!isFault(problem)) return
@@ -94,7 +90,7 @@ function checkedName(work: Work, check: () => void): void {
   fail(`${ERROR_LOGGED}: ${problem.fault}`)
 }
 
-/** For a release that nobody will keep. */
+/** Validates only the name's syntax, for a release that is not stored. */
 export const checkOnlyName = (work: Work, name: string): void => checkedName(work, () => checkName(name))
 
 const checkFree = (work: Work, namespace: string, name: string): void =>
@@ -105,7 +101,10 @@ const checkFree = (work: Work, namespace: string, name: string): void =>
     if (last && !isReusable) fail('cannot reuse a name that is still in use')
   })
 
-/** What lies in `crds/` must be known before the rest is read. Whether it is. */
+/**
+ * Installs the CRDs in `crds/`. Returns whether all are Established, which is required before the other manifests can
+ * be mapped.
+ */
 function haveDefinitions(work: Work, chart: Chart, namespace: string): boolean {
   if (work.flags.on('skip-crds')) return true
   const items = itemsOf(
@@ -176,7 +175,7 @@ function makeNamespace(work: Work, name: string): void {
   find(work, { method: 'POST', path: '/api/v1/namespaces', body })
 }
 
-/** Looks again until definitions are known; nothing else has happened then. */
+/** Restarts the command until the CRDs are Established. Nothing else has been changed at that point. */
 const AGAIN: Waits = { waits: { again: true }, lookAgainAfter: 500 }
 
 function install(work: Work, failure: string): Waits | undefined {
@@ -201,9 +200,7 @@ function install(work: Work, failure: string): Waits | undefined {
   return proceed(work, begin(work, { deed: 'install', name, namespace, revision: release.version, before: 0, failure }))
 }
 
-// ---- upgrade -----------------------------------------------------------------------------------
-
-/** Values of last time count on, if nothing new is said, or if one asks for it. */
+/** Reuses the previous release's values if no new ones are given or a flag requests it. */
 function reusedValues({ flags }: Work, chart: Chart, last: Release, given: ValueMap): readonly [Chart, ValueMap] {
   const before = fromJson(last.config ?? {}) as ValueMap
   if (flags.on('reset-values')) return [chart, given]
@@ -231,7 +228,7 @@ function deployedIn(history: readonly Release[], name: string): Release {
 
 const MOST_KEPT = 10
 
-/** Room for one more; what is deployed stays. */
+/** Deletes old revisions to make room for a new one within --history-max. The deployed revision is kept. */
 function prune(work: Work, history: readonly Release[]): void {
   const most = work.flags.names.includes('history-max') ? work.flags.number('history-max') : MOST_KEPT
   const old = history.filter(({ info }) => info.status !== 'deployed')
@@ -281,8 +278,6 @@ function upgrade(work: Work): Waits | undefined {
   return errand && proceed(work, errand)
 }
 
-// ---- rollback ----------------------------------------------------------------------------------
-
 function backTo(work: Work, namespace: string, name: string, wanted: number): Errand {
   const history = historyOf(work, namespace, name)
   const last = history.at(-1)!
@@ -308,8 +303,6 @@ function rollback(work: Work): Waits | undefined {
 
 const SUCCESS = 'Rollback was a success! Happy Helming!\n'
 
-// ---- uninstall ---------------------------------------------------------------------------------
-
 function startRemoval(work: Work, namespace: string, name: string): Errand | undefined {
   const history = historyOrNone(work, namespace, name)
   const last = history.at(-1)
@@ -324,7 +317,7 @@ function startRemoval(work: Work, namespace: string, name: string): Errand | und
   return begin(work, { deed: 'uninstall', name, namespace, revision: last.version, before: 0, failure: '' })
 }
 
-/** One after another; which are left follows from where the errand stands. */
+/** Uninstalls the releases in order. On resume, the current action's name determines which remain. */
 function uninstall(work: Work, names: readonly string[] = work.args): Waits | undefined {
   const namespace = namespaceOf(work)
   for (const name of names) {
@@ -336,9 +329,7 @@ function uninstall(work: Work, names: readonly string[] = work.args): Waits | un
   }
 }
 
-// ---- what takes its time -----------------------------------------------------------------------
-
-/** A release that failed is taken back, or away when it was the first. */
+/** --rollback-on-failure: rolls back a failed upgrade, or uninstalls a failed install. */
 const undo: Undo = (work, { deed, name, namespace, revision }, fault) => {
   const because = (what: string): string =>
     `release ${name} failed, and has been ${what} due to rollback-on-failure being set: ${fault}`
@@ -384,8 +375,6 @@ function test(work: Work): Waits | undefined {
   const { version } = releaseOf(work, namespace, name)
   return proceed(work, begin(work, { deed: 'test', name, namespace, revision: version, before: 0, failure: '' }))
 }
-
-// ------------------------------------------------------------------------------------------------
 
 const INSTALLATION_FAILED = 'INSTALLATION FAILED: '
 

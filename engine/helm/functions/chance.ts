@@ -1,9 +1,11 @@
 /**
- * What charts draw: passwords, names, keys and certificates. Each draw of a render is another one, and the same world draws the same.
+ * Sprig's random and crypto functions: passwords, UUIDs, keys and certificates. Each call in a render uses a new keyed
+ * random draw, so results are deterministic for a given world.
  *
  * Upstream: github.com/Masterminds/sprig/v3 (strings.go, crypto.go)
- * Left out: certificates are not signed (see certificate.ts); `bcrypt` and `htpasswd` return a random string in the format of a
- * bcrypt hash, which no password matches; `derivePassword`, `encryptAES` and `decryptAES` fail as not modelled.
+ * Left out: certificates are not signed (see certificate.ts); `bcrypt` and `htpasswd` return a random string in the
+ * format of a bcrypt hash, which no password matches; `derivePassword`, `encryptAES` and `decryptAES` fail as not
+ * modelled.
  */
 
 import { type Functions, functions } from '../../lang/go-template/call.ts'
@@ -23,7 +25,7 @@ const ASCII = Array.from({ length: 95 }, (_item, at) => String.fromCharCode(32 +
 const KEY_BYTES = 32
 
 interface Dice {
-  /** 0 <= result < sides, another one each time. */
+  /** Returns a new random integer in [0, sides). */
   readonly roll: (sides: number) => number
   readonly now: Millis
 }

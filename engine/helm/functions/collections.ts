@@ -1,5 +1,6 @@
 /**
- * Lists and maps in charts. `set`, `unset` and the merges change the map that they are given, and charts count on it.
+ * Sprig's list, dictionary, default and reflection functions. `set`, `unset` and the merges mutate their argument,
+ * which charts rely on.
  *
  * Upstream: github.com/Masterminds/sprig/v3 (dict.go, list.go, defaults.go, reflect.go), dario.cat/mergo
  */
@@ -59,7 +60,7 @@ function same(a: Value, b: Value): boolean {
 
 const includes = (list: readonly Value[], wanted: Value): boolean => list.some((item) => same(item, wanted))
 
-/** Go's kind of a value, which says less than its type. */
+/** The value's Go reflect.Kind. */
 export function kindOf(value: Value): string {
   if (value === null || value === undefined) return 'invalid'
   if (isList(value)) return 'slice'
@@ -72,7 +73,10 @@ const ofList =
   (value: Value, ...others: readonly Value[]): Result =>
     isList(value) ? use(value, ...others) : fail(value === null ? NIL_POINTER : `Cannot ${verb} ${kindOf(value)}`)
 
-/** `first` and `mustFirst` differ in how they fail, which a template cannot tell. */
+/**
+ * Adds the `must…` variants. They differ only in returning an error instead of panicking, which a template cannot
+ * observe.
+ */
 const withMust = (table: Parameters<typeof functions>[0]): Parameters<typeof functions>[0] => ({
   ...table,
   ...Object.fromEntries(
@@ -190,7 +194,7 @@ const MORE = functions({
   'hasKey(map, string) bool': (map: ValueMap, key: string) => Object.hasOwn(map, key),
   'pluck(string, ...map) list': (key: string, ...maps: readonly ValueMap[]) =>
     maps.filter((map) => Object.hasOwn(map, key)).map((map) => map[key]),
-  // Go gives keys in any order; sorted is one of them.
+  // Go's map order is unspecified, so sorted order is valid.
   'keys(...map) strings': (...maps: readonly ValueMap[]) => maps.flatMap(sortedKeysOf),
   'values(map) list': (map: ValueMap) => sortedKeysOf(map).map((key) => map[key]),
   'pick(map, ...string) map': (map: ValueMap, ...keys: readonly string[]) =>

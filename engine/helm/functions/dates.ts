@@ -1,8 +1,8 @@
 /**
- * Time in charts. It stands still while they are rendered.
+ * Sprig's date functions. The clock does not advance during a render.
  *
- * Upstream: github.com/Masterminds/sprig/v3/date.go, time/format.go. Left out: other time zones than UTC, reading of dates that are not
- * written with the numbers of `2006-01-02 15:04:05`.
+ * Upstream: github.com/Masterminds/sprig/v3/date.go, time/format.go
+ * Left out: time zones other than UTC, and parsing layouts other than the numeric elements of `2006-01-02 15:04:05`.
  */
 
 import { type Functions, functions } from '../../lang/go-template/call.ts'
@@ -28,7 +28,7 @@ const LONG_MONTHS = [
   'December',
 ]
 
-/** The words of Go's own reference time, each of which stands for its part of the date. */
+/** The elements of Go's reference time layout. */
 const LAYOUT =
   /January|Jan|Monday|Mon|MST|2006|-07:00|-0700|Z07:00|[.,]0+|[.,]9+|002|01|02|03|04|05|06|15|PM|pm|_2|1|2|3|4|5/g
 
@@ -143,7 +143,7 @@ const NUMBERS: Readonly<Record<string, string>> = {
   '05': '(?<second>\\d\\d)',
 }
 
-/** The instant that a text says in this layout; undefined where it does not. */
+/** Parses a time in a layout. Returns undefined if the text does not match. */
 function readTime(layout: string, text: string): Millis | undefined {
   const pattern = layout
     .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')

@@ -1,5 +1,5 @@
 /**
- * YAML and JSON inside of templates, addresses, paths, sums and versions.
+ * Template functions for YAML, JSON, TOML, URLs, paths, checksums and semantic versions.
  *
  * Upstream: helm.sh/helm/v4/pkg/engine/funcs.go, github.com/Masterminds/sprig/v3 (url.go, semver.go, crypto.go)
  * Left out: `fromToml`.
@@ -35,7 +35,7 @@ import {
 } from '../chart/versions.ts'
 import { mustToToml, toToml } from './toml.ts'
 
-/** What was written down, as JSON is read into a template: every number is a float64. */
+/** Converts JSON to a template value. As in Go, every number becomes a float64. */
 export function fromJson(tree: Tree): Value {
   if (typeof tree === 'bigint') return Number(tree)
   if (Array.isArray(tree)) return tree.map(fromJson)
@@ -45,7 +45,7 @@ export function fromJson(tree: Tree): Value {
 
 const yamlOf = (value: Value): string => formatYaml(toTree(value)).replace(/\n$/, '')
 
-/** Lists stand further right than their key. */
+/** Indents lists under their key. */
 const prettyYamlOf = (value: Value): string => formatYaml(toTree(value), { indentsLists: true }).replace(/\n$/, '')
 
 /** A symbol, so that no decoded map can be mistaken for an error. */
@@ -63,7 +63,7 @@ const kindOfJson = (value: Value): string => (isList(value) ? 'array' : isMap(va
 const wrongKind = (value: Value, wanted: string): string =>
   `json: cannot unmarshal ${kindOfJson(value)} into Go value of type ${wanted}`
 
-/** What went wrong is in the answer, and the template goes on. */
+/** A decoding error is returned as a value, and the template continues. */
 function readYaml(text: string, isWanted: (value: Value) => boolean, wanted: string): Value | DecodeError {
   const read = parseYaml(text, { allowsRepeated: true })
   if (!read.ok) return { [ERROR]: `error converting YAML to JSON: yaml: ${read.problem.says}` }
@@ -86,13 +86,11 @@ const ofKind = (read: Value | DecodeError, isWanted: (value: Value) => boolean, 
 const asMap = (read: Value | DecodeError): Value => (isProblem(read) ? { Error: read[ERROR] } : (read ?? {}))
 const asList = (read: Value | DecodeError): Value => (isProblem(read) ? [read[ERROR]] : (read ?? []))
 
-/** encoding/json without the escapes that are meant for web pages. */
+/** encoding/json without HTML escaping. */
 const rawJson = (value: Value): string =>
   goJsonOf(toTree(value)).replace(/\\u(003c|003e|0026)/g, (_all, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),
   )
-
-// ---- paths and addresses -----------------------------------------------------------------------
 
 const cleaned = (path: string): string => {
   const parts: string[] = []
@@ -143,8 +141,6 @@ function joinAddress(parts: ValueMap): string {
   const behind = `${query && `?${query}`}${fragment && `#${fragment}`}`
   return `${scheme && `${scheme}:`}${part('opaque') || authority + slash + path}${behind}`
 }
-
-// ---- versions ----------------------------------------------------------------------------------
 
 const versionIn = (text: string): Version => readVersion(text) ?? fail('invalid semantic version')
 

@@ -1,5 +1,5 @@
 /**
- * Counting in charts. Whatever is given becomes a whole number first, so `add 1.9 1` is 2.
+ * Sprig's numeric functions. The integer functions convert their arguments first, so `add 1.9 1` is 2.
  *
  * Upstream: github.com/Masterminds/sprig/v3/numeric.go, github.com/spf13/cast
  */
@@ -8,7 +8,7 @@ import { functions } from '../../lang/go-template/call.ts'
 import { checkLength, fail } from '../../lang/go-template/fault.ts'
 import { int, isInt, isWhole, printed, type Value } from '../../lang/go-template/values.ts'
 
-/** cast.ToInt64: what is no number is 0. */
+/** Like cast.ToInt64: a non-numeric value is 0. */
 export function wholeOf(value: Value): bigint {
   if (typeof value === 'bigint') return value
   if (isInt(value)) return BigInt(Number(value))
@@ -17,7 +17,7 @@ export function wholeOf(value: Value): bigint {
   return typeof value === 'string' ? wholeIn(value) : 0n
 }
 
-/** A zero in front says that it is octal, as in Go's own programs. */
+/** As in Go literals, a leading zero means octal. */
 function wholeIn(text: string): bigint {
   const [, sign, digits] =
     /^([-+]?)(0[xX][\da-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|[1-9]\d*|0)(?:\.0*)?$/.exec(
@@ -37,7 +37,7 @@ function floatOf(value: Value): number {
   return Number.isNaN(number) ? 0 : number
 }
 
-/** A sum of decimal numbers has none of a double's dust. */
+/** Removes floating-point error, because Sprig uses decimal arithmetic. */
 const exact = (value: number): number => (Math.abs(value) < 1e14 ? Number(value.toPrecision(15)) : value)
 
 const folded =

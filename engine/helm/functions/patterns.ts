@@ -1,5 +1,5 @@
 /**
- * Regular expressions in charts. They have RE2 syntax and run in linear time.
+ * Sprig's regular expression functions. They use RE2 syntax and run in linear time.
  *
  * Upstream: github.com/Masterminds/sprig/v3/regex.go
  */

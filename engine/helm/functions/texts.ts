@@ -1,7 +1,8 @@
 /**
- * What charts do with words: cut, quote, indent, join.
+ * Sprig's string functions, such as `trunc`, `quote`, `indent` and `join`.
  *
- * Upstream: github.com/Masterminds/sprig/v3/strings.go. Left out: `abbrevboth` of short texts.
+ * Upstream: github.com/Masterminds/sprig/v3/strings.go
+ * Left out: `abbrevboth` on short strings.
  */
 
 import { functions } from '../../lang/go-template/call.ts'
@@ -30,7 +31,7 @@ const indented = (spaces: number, text: string): string => {
   return pad + text.replaceAll('\n', `\n${pad}`)
 }
 
-/** Bytes, as Go counts letters. */
+/** Slices by UTF-8 bytes, as Go indexes strings. */
 const cutBytes = (text: string, from: number, to?: number): string => textOfUtf8(utf8Bytes(text).slice(from, to))
 
 function truncated(count: number, text: string): string {

@@ -1,4 +1,7 @@
-/** The one repository of charts that can be reached from here. Its charts are ours; the images that they run are known. */
+/**
+ * The built-in chart repository, the only one that the simulation can reach. Its charts are kubefold's own and use
+ * simulated images.
+ */
 import type { Files } from '../chart/chart.ts'
 import { PAGE_1_0, PAGE_1_1 } from './page.ts'
 import { REDIS } from './redis.ts'

@@ -1,4 +1,4 @@
-/** `page`: a web page with words of one's own, behind a Service. Small enough to be read as a whole. */
+/** The `page` chart: a small example that serves a configurable web page with nginx behind a Service. */
 import type { Files } from '../chart/chart.ts'
 
 const chartText = (version: string, appVersion: string): string => `apiVersion: v2
@@ -180,7 +180,7 @@ spec:
 {{- end }}
 `
 
-/** Newer nginx, and a budget when there is more than one Pod. */
+/** Version 1.1 has a newer nginx, and a PodDisruptionBudget if there is more than one replica. */
 export const PAGE_1_1: Files = {
   'Chart.yaml': chartText('1.1.0', '1.27'),
   'values.yaml': VALUES,

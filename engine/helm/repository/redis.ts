@@ -1,4 +1,4 @@
-/** `redis`: one server that keeps what it is told, on a volume if one wants. */
+/** The `redis` chart: a single Redis server with optional persistence. */
 import type { Files } from '../chart/chart.ts'
 
 const CHART = `apiVersion: v2

@@ -1,7 +1,8 @@
 /**
- * What `helm create` begins a chart with. Files, values and what comes out of them are those of the real program; the templates are ours.
+ * The starter chart of `helm create`. Its file names, values and rendered output match Helm's; the template text is
+ * kubefold's own.
  *
- * Left out: the HTTPRoute, for which a cluster needs definitions of its own.
+ * Left out: the HTTPRoute template, which needs the Gateway API CRDs.
  */
 import type { Files } from '../chart/chart.ts'
 

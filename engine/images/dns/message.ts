@@ -1,21 +1,21 @@
 /**
- * Questions and answers of the domain name system, as plain data that `dig` and `nslookup` print.
+ * DNS queries and responses as plain data.
  *
  * Upstream: RFC 1035
- * Left out: EDNS and truncation; every answer fits.
+ * Left out: EDNS and truncation.
  */
 export type RecordType = 'A' | 'AAAA' | 'CNAME' | 'NS' | 'PTR' | 'SOA' | 'SRV' | 'TXT' | 'MX'
 
 export type Rcode = 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED'
 
 export interface Query {
-  /** With or without the final dot; case is kept in the answer and otherwise does not matter. */
+  /** The trailing dot is optional. Matching ignores case, and the response preserves it. */
   readonly name: string
   readonly type: RecordType
 }
 
 export interface ResourceRecord {
-  /** With the final dot. */
+  /** Fully qualified, with the trailing dot. */
   readonly name: string
   readonly ttl: number
   readonly type: RecordType
@@ -33,10 +33,9 @@ export interface Answer {
   readonly additional: readonly ResourceRecord[]
 }
 
-/** The name with its final dot. */
 export const absolute = (name: string): string => (name.endsWith('.') ? name : `${name}.`)
 
-/** The name without its final dot and in small letters: how names are compared. */
+/** Normalizes a name for comparison: lower case, without the trailing dot. */
 export const canonical = (name: string): string => (name.endsWith('.') ? name.slice(0, -1) : name).toLowerCase()
 
 /** Whether a name is the zone or below it. Every name is below the root. */

@@ -1,14 +1,12 @@
 /**
- * The resolver in a container: turns the short name a program asks for into the names it asks CoreDNS for, by the
- * search list in /etc/resolv.conf. With `ndots:5` nearly every name goes through the whole list first, which is why a
- * name outside the cluster costs ten questions.
+ * The stub resolver in a container, which expands names with the search list in /etc/resolv.conf. With `ndots:5` most
+ * names go through the whole list first, so an external name can cost ten queries.
  *
- * Upstream: glibc's resolver, as wget and most programs use it; busybox's nslookup, which has its own idea.
+ * Upstream: glibc's resolver; busybox's nslookup, which applies the search list differently.
  */
 import type { Answer, Query, RecordType } from './message.ts'
 import { absolute } from './message.ts'
 
-/** What /etc/resolv.conf says. */
 export interface ResolverConfig {
   readonly nameservers: readonly string[]
   readonly search: readonly string[]
@@ -49,12 +47,12 @@ export interface Asked {
 }
 
 export interface Lookup {
-  /** Every question that was put to the name server; both types of one name go out side by side. */
+  /** Every query sent. The A and AAAA queries for a name are sent in parallel. */
   readonly asked: readonly Asked[]
   readonly addresses: readonly string[]
 }
 
-/** Both families are asked for at once, whether or not the cluster has IPv6. */
+/** Both families are queried even if the cluster has no IPv6. */
 const TYPES: readonly RecordType[] = ['A', 'AAAA']
 
 const addressesIn = (asked: readonly Asked[]): readonly string[] =>
@@ -65,7 +63,7 @@ const addressesIn = (asked: readonly Asked[]): readonly string[] =>
 const askBoth = (name: string, ask: (query: Query) => Answer): readonly Asked[] =>
   TYPES.map((type) => ({ query: { name, type }, answer: ask({ name, type }) }))
 
-/** What getaddrinfo finds. A name that exists without addresses does not end the search. */
+/** Resolves a name as getaddrinfo does. A name that exists without addresses does not end the search. */
 export function lookUp(name: string, config: ResolverConfig, ask: (query: Query) => Answer): Lookup {
   const asked: Asked[] = []
   for (const candidate of candidates(name, config)) {
@@ -77,7 +75,7 @@ export function lookUp(name: string, config: ResolverConfig, ask: (query: Query)
   return { asked, addresses: [] }
 }
 
-/** What nslookup asks: all its candidates, whatever the answers are. */
+/** Resolves a name as nslookup does: it queries every candidate, regardless of the responses. */
 export function nslookup(name: string, config: ResolverConfig, ask: (query: Query) => Answer): Lookup {
   const asked = nslookupCandidates(name, config).flatMap((candidate) => askBoth(candidate, ask))
   return { asked, addresses: addressesIn(asked) }
@@ -95,10 +93,9 @@ function replyText({ query, answer }: Asked): string {
   return answer.answer.map(({ name, type, data }) => line[type]?.(shown(name), data) ?? '').join('')
 }
 
-/** What busybox's nslookup prints, replies in the order they came. */
+/** Formats the output of busybox's nslookup. */
 export const nslookupText = (server: string, asked: readonly Asked[]): string =>
   `Server:\t\t${server}\nAddress:\t${server}:53\n\n${asked.map((one) => `${replyText(one)}\n`).join('')}`
 
-/** Its exit code. */
 export const nslookupExitCode = (asked: readonly Asked[]): number =>
   asked.some(({ answer }) => answer.rcode !== 'NOERROR') ? 1 : 0

@@ -1,6 +1,6 @@
 /**
- * How etcd's client reaches a server: with the authority it trusts and the certificate it shows. Whatever goes wrong before there is an
- * answer ends in the same words after five seconds, and only a line of the log says what it was.
+ * The etcd client used by etcdctl: dials an endpoint with mutual TLS. Every connection error surfaces as "context
+ * deadline exceeded" after five seconds, and only the log line shows the cause.
  *
  * Upstream: client/v3 (retry_interceptor.go)
  */
@@ -13,9 +13,9 @@ export type Body = Readonly<Record<string, unknown>>
 
 export interface Failure {
   readonly failure: string
-  /** What the log says on the way there. */
+  /** Log output printed before the error. */
   readonly log?: string
-  /** How long it took. */
+  /** The time until the call fails. */
   readonly after?: Millis
   readonly exit?: number
 }
@@ -47,7 +47,7 @@ function keysOf(line: Line, host: ProgramHost): Keys | Failure {
 
 const quoted = (text: string): string => JSON.stringify(text)
 
-/** One line of the client's log. */
+/** Formats the retry interceptor's warning. */
 function logged(host: ProgramHost, endpoint: string, method: string, why: string): string {
   const at = microTimestamp(host.now())
   const [logger, target] = ['etcd-client', `etcd-endpoints://0xc0002f0000/${endpoint}`]
@@ -59,7 +59,7 @@ const notConnected = (error: string): string => `latest balancer error: connecti
 
 export interface Call {
   readonly path: string
-  /** As the log names it: `Cluster/MemberList`. */
+  /** The gRPC method, as it appears in the log: `Cluster/MemberList`. */
   readonly method: string
   readonly body?: Body
 }
@@ -67,7 +67,7 @@ export interface Call {
 const LOCAL = '127.0.0.1:40000'
 const RESET = 'read: connection reset by peer'
 
-/** An address alone is spoken to as the keys allow. */
+/** An endpoint without a scheme uses TLS only if a CA or a client certificate is configured. */
 const isPlain = (endpoint: string, { authority, certificate }: Keys): boolean =>
   endpoint.startsWith('http://') || (!endpoint.startsWith('https://') && !authority && !certificate)
 

@@ -1,7 +1,8 @@
 /**
- * etcdctl: what one asks etcd itself, past the API server. `kubectl exec -n kube-system etcd-control-plane -- etcdctl …`
+ * etcdctl, which talks to etcd directly and bypasses the API server: `kubectl exec -n kube-system etcd-control-plane --
+ * etcdctl …`
  *
- * Upstream: go.etcd.io/etcd, etcdctl/ctlv3/command (texts of v3.6)
+ * Upstream: go.etcd.io/etcd, etcdctl/ctlv3/command (output of v3.6)
  * Left out: leases, locks, elections, transactions, watches, users and roles; `-w protobuf`.
  */
 import { base64OfText, textOfBase64 } from '../../std/base64.ts'
@@ -20,7 +21,7 @@ export interface Said {
 
 type Run = (line: Line, host: ProgramHost, words: readonly string[]) => Said
 
-/** For a command line that makes no sense. */
+/** etcdctl's ExitBadArgs. */
 const BAD_ARGUMENTS = 128
 
 const misused = (text: string): Said => ({ err: `Error: ${text}\n`, exit: BAD_ARGUMENTS })
@@ -31,7 +32,7 @@ const failed = ({ failure, log = '', after, exit = 1 }: Failure): Said => ({
   ...(after && { after }),
 })
 
-/** Of the first endpoint that answers. */
+/** Tries the endpoints in order and returns the first response. */
 function answerOf(line: Line, host: ProgramHost, call: Call): Body | Failure {
   const answers = endpointsOf(line, host).map((endpoint) => () => ask(line, host, endpoint, call))
   let last: Body | Failure = { failure: 'no endpoint' }
@@ -44,12 +45,10 @@ function answerOf(line: Line, host: ProgramHost, call: Call): Body | Failure {
 
 const inHex = (decimal: unknown): string => BigInt(String(decimal)).toString(16)
 
-/** Numbers of 64 bits travel as texts, and are printed as numbers. */
+/** 64-bit integers are strings on the wire but are printed as numbers. */
 const NUMBER = /"((?!key|value)\w+)":"(\d+)"/g
 
 const jsonOf = (answer: Body): string => `${JSON.stringify(answer).replaceAll(NUMBER, '"$1":$2')}\n`
-
-// ---- members ----
 
 interface Member {
   readonly ID: string
@@ -81,7 +80,7 @@ const listMembers: Run = (line, host) => {
 
 const HEX = /^[0-9a-f]+$/i
 
-/** What is done to one member by its number. */
+/** Builds a subcommand that acts on one member by ID. */
 const changing =
   (what: 'Remove' | 'Promote', told: string): Run =>
   (line, host, [id = '']) => {
@@ -99,7 +98,7 @@ const changing =
 
 const clusterOf = (answer: Body): string => inHex((answer.header as Body).cluster_id).padStart(16)
 
-/** What the new member has to be told when it is started. */
+/** Adds a member and prints the environment variables to start it with. */
 const addMember: Run = (line, host, [name]) => {
   const urls = line.values['peer-urls']
   if (name === undefined) return misused('member name not provided')
@@ -117,9 +116,7 @@ const addMember: Run = (line, host, [name]) => {
   return { out: `${added}\n\n${settings}\nETCD_INITIAL_CLUSTER_STATE="existing"\n` }
 }
 
-// ---- endpoints ----
-
-/** Those that were named, or all that are members. */
+/** The `--endpoints`, or with `--cluster` the client URLs of all members. */
 function placesOf(line: Line, host: ProgramHost): readonly string[] | Failure {
   if (!line.switches.has('cluster')) return endpointsOf(line, host)
   const answer = answerOf(line, host, MEMBERS)
@@ -154,7 +151,7 @@ function statusRow(endpoint: string, answer: Body): readonly string[] {
   ]
 }
 
-/** What each endpoint answers, and what is to be said of those that do not. */
+/** Calls every endpoint and separates the responses from the failures. */
 function eachEndpoint(
   line: Line,
   host: ProgramHost,
@@ -169,7 +166,7 @@ function eachEndpoint(
   return { well, rows: well.map(({ endpoint, answer }) => row(endpoint, answer)), failures }
 }
 
-/** `name`: what an answer is called in JSON. */
+/** Builds a subcommand that prints one row per endpoint. `name` is the response's key in JSON output. */
 const showing =
   (name: string, call: Call, titles: string, row: (endpoint: string, answer: Body) => readonly string[]): Run =>
   (line, host) => {
@@ -189,7 +186,7 @@ const showing =
     }
   }
 
-/** Nothing here takes as long as it does on a disk. */
+/** A plausible duration to print, because simulated calls take no time. */
 const took = (host: ProgramHost, what: string): string =>
   `${(3 + host.draw('took', what, host.now()) * 9).toFixed(6)}ms`
 
@@ -228,14 +225,12 @@ const health: Run = (line, host) => {
   }
 }
 
-// ---- keys ----
-
 interface KeyValue {
   readonly key: string
   readonly value?: string
 }
 
-/** The first text after all that begin with another. */
+/** The end of the key range for a prefix, like clientv3.GetPrefixRangeEnd. */
 const afterAll = (prefix: string): string =>
   prefix === '' ? '\0' : prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
 
@@ -309,9 +304,7 @@ const del: Run = (line, host, words) => {
   return isFailure(answer) ? failed(answer) : { out: `${answer.deleted}\n` }
 }
 
-// ---- care ----
-
-/** Only a leader can hand over, so it has to be among the endpoints. */
+/** Only the leader can transfer leadership, so it must be among the endpoints. */
 const moveLeader: Run = (line, host, [id]) => {
   if (id === undefined) return misused('move-leader command needs 1 argument')
   if (!HEX.test(id)) return misused(`strconv.ParseUint: parsing ${JSON.stringify(id)}: invalid syntax`)
@@ -371,7 +364,7 @@ const alarms =
     return { out: raised.map(({ memberID, alarm }) => `memberID:${memberID} alarm:${alarm} \n`).join('') }
   }
 
-/** What it writes down on the way. */
+/** The log lines of `snapshot save`. */
 function savingLog(host: ProgramHost, path: string, endpoint: string, bytes: number): string {
   const part = `"path":"${path}.part"`
   const from = `"endpoint":"${endpoint}"`
@@ -388,7 +381,7 @@ function savingLog(host: ProgramHost, path: string, endpoint: string, bytes: num
     .join('')
 }
 
-/** The file says what was in it; its size is that of the database. */
+/** The snapshot file holds only metadata, but reports the size of the database. */
 const saveSnapshot: Run = (line, host, words) => {
   const [path] = words
   if (path === undefined || words.length > 1) return misused('snapshot save expects one argument <filename>')
@@ -446,7 +439,7 @@ function run(host: ProgramHost): Said {
   return { err: `Error: unknown command "${first}" for "etcdctl"\nRun 'etcdctl --help' for usage.\n`, exit: 1 }
 }
 
-/** A program that is done at once, or after some waiting. */
+/** Wraps a function as a program that exits at once or after the result's delay. */
 export const saying = (say: (host: ProgramHost) => Said): Program<Said> => ({
   run: (waiting, input, host) => {
     const { out, err, exit = 0, after = 0 } = waiting ?? say(host)

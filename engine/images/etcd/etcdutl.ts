@@ -1,8 +1,8 @@
 /**
- * etcdutl: what one does with etcd's files while it does not run.
+ * etcdutl, which works on etcd's files offline: `snapshot status` and `snapshot restore`.
  *
- * Upstream: go.etcd.io/etcd, etcdutl/etcdutl (texts of v3.6)
- * Left out: hashes of a file, migrating, defragmenting; a restored directory is made, and an etcd that is started with it has what it had.
+ * Upstream: go.etcd.io/etcd, etcdutl/etcdutl (output of v3.6)
+ * Left out: hashkv, migrate, defrag.
  */
 import { isProblem } from '../file-tree.ts'
 import type { ProgramHost } from '../program.ts'
@@ -20,7 +20,7 @@ interface Snapshot {
 
 const refused = (text: string, exit = 1): Said => ({ err: `Error: ${text}\n`, exit })
 
-/** The snapshot in a file, or why there is none. */
+/** Reads a snapshot file. Returns an error message on failure. */
 function snapshotIn(host: ProgramHost, path: string): Snapshot | string {
   const text = host.files().read(path)
   if (isProblem(text)) return `stat ${path}: no such file or directory`

@@ -1,5 +1,6 @@
 /**
- * What was typed behind `etcdctl` or `etcdutl`: words, flags wherever they stand, and what the environment says in their place.
+ * Command-line parsing for etcdctl and etcdutl. Flags may appear anywhere and fall back to ETCDCTL_* environment
+ * variables.
  *
  * Upstream: github.com/spf13/cobra, etcdctl/ctlv3/command/global.go
  */
@@ -24,7 +25,7 @@ const SWITCHES: ReadonlySet<string> = new Set(
 
 const SHORT: Readonly<Record<string, string>> = { '-w': '--write-out', '-h': '--help' }
 
-/** The line, or the name of a flag that there is not. */
+/** Returns the parsed command line, or the first unknown flag. */
 export function readLine({ argv }: ProgramHost): Line | string {
   const [words, values, switches]: [string[], Record<string, string>, Set<string>] = [[], {}, new Set()]
   for (let at = 1; at < argv.length; at++) {
@@ -41,6 +42,6 @@ export function readLine({ argv }: ProgramHost): Line | string {
   return { words, values, switches }
 }
 
-/** A flag, or what the environment says: `ETCDCTL_CACERT`. */
+/** The value of a flag or of its environment variable, such as `ETCDCTL_CACERT`. */
 export const settingOf = (line: Line, host: ProgramHost, name: string): string | undefined =>
   line.values[name] ?? environmentOf(host, `ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`)

@@ -1,5 +1,5 @@
 /**
- * How etcd's commands print: in a box with `-w table`, and sizes for people.
+ * Output formatting for etcdctl and etcdutl: `-w table` and human-readable sizes.
  *
  * Upstream: github.com/olekukonko/tablewriter, github.com/dustin/go-humanize
  */

@@ -1,6 +1,6 @@
 /**
- * Reads the configuration of nginx: directives with words behind them, some with others inside, over as many files as they include. What is wrong is
- * told in nginx's words, with its place.
+ * Parses the nginx configuration: directives, blocks and included files. Errors use nginx's messages, with file and
+ * line.
  *
  * Upstream: nginx, src/core/ngx_conf_file.c
  */
@@ -15,7 +15,7 @@ export interface Directive {
   readonly at: string
 }
 
-/** Thrown while files are read: nothing can be made of them. */
+/** Thrown for a fatal (`[emerg]`) configuration error. */
 export interface Emergency {
   readonly emergency: string
 }
@@ -54,7 +54,7 @@ const IGNORED =
     ' ',
   )
 
-/** Each with where it may stand. */
+/** The supported directives, each with the contexts that allow it. */
 const MODELLED: Readonly<Record<string, readonly string[]>> = {
   events: ['main'],
   http: ['main'],
@@ -95,7 +95,7 @@ function check({ text, at }: Word, block: string): void {
   if (places?.length && !places.includes(block)) fail(`"${text}" directive is not allowed here`, at)
 }
 
-/** The files that a pattern names, in order. */
+/** Expands an `include` glob. */
 function filesFor(files: FileTree, pattern: string): readonly string[] {
   const [, folder = '', name = ''] = /^(.*)\/([^/]*)$/.exec(pattern) ?? []
   if (!name.includes('*')) return [pattern]
@@ -110,7 +110,7 @@ function included(reading: Reading, { args, at }: Directive, block: string): rea
   return filesFor(reading.files, path).flatMap((file) => readFile(reading.files, file, block, at))
 }
 
-/** What stands between two braces, or in a whole file. */
+/** Parses the directives of a block or of a whole file. */
 function directives(reading: Reading, block: string, isWhole: boolean): readonly Directive[] {
   const found: Directive[] = []
   for (;;) {
@@ -129,7 +129,7 @@ const lastLine = ({ words }: Reading): string => words.at(-1)?.at.split(':').at(
 
 function directive(reading: Reading, name: Word, block: string): Directive {
   const args: string[] = []
-  // Whatever is between the braces of these are names of others.
+  // The entries of a `types` block are MIME types and not directives.
   if (block !== 'types') check(name, block)
   for (;;) {
     const word = reading.words[reading.next++]
@@ -150,7 +150,7 @@ function readFile(files: FileTree, file: string, block: string, from: string): r
 
 export const MAIN_FILE = '/etc/nginx/nginx.conf'
 
-/** What the image brings, as far as it matters here, where nothing is mounted over it. */
+/** The relevant parts of the image's default configuration, used unless a volume hides them. */
 const OF_THE_IMAGE: Readonly<Record<string, string>> = {
   [MAIN_FILE]: 'events {}\nhttp {\n  default_type application/octet-stream;\n  include /etc/nginx/conf.d/*.conf;\n}\n',
   '/etc/nginx/conf.d/default.conf':
@@ -172,7 +172,7 @@ function withFilesOfImage(files: FileTree): FileTree {
   }
 }
 
-/** All that stands in `http`. */
+/** Returns the directives of the `http` block. */
 export function readConfiguration(files: FileTree): readonly Directive[] {
   const main = readFile(withFilesOfImage(files), MAIN_FILE, 'main', '')
   if (!main.some(({ name }) => name === 'events')) throw { emergency: 'no "events" section in configuration' }

@@ -1,8 +1,9 @@
 /**
- * Answers requests as a configuration of nginx says: which server is meant, which of its locations, and what happens there.
+ * Handles a request according to an nginx configuration: selects the `server` and `location`, then applies `return`,
+ * `proxy_pass` or static file serving.
  *
- * Left out: rewriting, variables but those of the request, headers that are set for whoever is behind a proxy, certificates.
  * Upstream: nginx, src/http/{ngx_http_core_module.c,modules}
+ * Left out: `rewrite`, variables other than those of the request, `proxy_set_header`, certificates.
  */
 import { withoutPort } from '../../std/host.ts'
 import { type HttpRequest, type HttpResponse, headerOf, pathOf } from '../../std/http.ts'
@@ -15,7 +16,7 @@ interface Asked {
   readonly request: HttpRequest
   readonly host: ProgramHost
   readonly http: readonly Directive[]
-  /** What holds here, the innermost first. */
+  /** The enclosing blocks, innermost first. */
   readonly scopes: readonly (readonly Directive[])[]
   readonly path: string
 }
@@ -39,8 +40,6 @@ export function errorPage(code: number): HttpResponse {
   const body = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n`
   return page(body, code)
 }
-
-// ---- which server, which location ----
 
 const named = (directives: readonly Directive[], name: string): readonly Directive[] =>
   directives.filter((one) => one.name === name)
@@ -73,7 +72,10 @@ const isPattern = ({ args }: Directive): boolean => args[0] === '~' || args[0] =
 const matches = ({ args: [how, pattern = ''] }: Directive, path: string): boolean =>
   new RegExp(pattern, how === '~*' ? 'i' : '').test(path)
 
-/** The exact one, else the first pattern that fits, unless the longest beginning forbids patterns, else that one. */
+/**
+ * nginx's precedence: an exact match, the longest prefix if it has `^~`, the first matching regular expression, the
+ * longest prefix.
+ */
 function locationFor(server: readonly Directive[], path: string): Directive | undefined {
   const locations = named(server, 'location')
   const exact = locations.find(({ args }) => args[0] === '=' && args[1] === path)
@@ -85,12 +87,10 @@ function locationFor(server: readonly Directive[], path: string): Directive | un
   return locations.find((one) => isPattern(one) && matches(one, path)) ?? longest
 }
 
-// ---- what happens there ----
-
 const settingOf = ({ scopes }: Asked, name: string): Directive | undefined =>
   scopes.flatMap((scope) => named(scope, name))[0]
 
-/** `$host$request_uri` */
+/** Expands variables, as in `$host$request_uri`. */
 function filled(text: string, { request, host, path }: Asked): string {
   const known: Readonly<Record<string, string>> = {
     host: withoutPort(headerOf(request, 'host')),
@@ -126,14 +126,14 @@ function returned(asked: Asked, { args }: Directive): HttpResponse {
   return { code, headers: [['Content-Type', settingOf(asked, 'default_type')?.args[0] ?? 'text/plain']], body: text }
 }
 
-/** One of a group by its name, or the address itself. */
+/** Picks a server of the named `upstream` group, or returns the address unchanged. */
 function behind({ http, host, request }: Asked, authority: string): string {
   const group = named(http, 'upstream').find(({ args }) => args[0] === authority)
   const servers = group ? named(group.inside, 'server').filter(({ args }) => !args.includes('down')) : []
   return servers[Math.floor(host.draw('upstream', request.remote, host.now()) * servers.length)]?.args[0] ?? authority
 }
 
-/** With a path of its own the place that was asked for is exchanged for it. */
+/** If `proxy_pass` has a URI, it replaces the matched location prefix. */
 function passed(asked: Asked, { args }: Directive, location: Directive): HttpResponse {
   const { request, host } = asked
   const [, scheme, authority = '', own] = /^(https?):\/\/([^/]+)(\/.*)?$/.exec(filled(args[0]!, asked)) ?? []
@@ -184,7 +184,7 @@ function folder(asked: Asked, place: string): HttpResponse {
   )
 }
 
-/** Where a path is kept. */
+/** Maps a URI to a file path through `alias` or `root`. */
 function placeOf(asked: Asked, path: string, location: Directive | undefined): string {
   const alias = location && named(location.inside, 'alias')[0]
   if (alias) return alias.args[0]! + path.slice(location.args.at(-1)!.length)

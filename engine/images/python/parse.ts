@@ -1,7 +1,8 @@
 /**
- * Small programs in Python, read into plain data: what `python3 -c` is given in manifests.
+ * Parses the subset of Python that manifests pass to `python3 -c` into a plain-data AST.
  *
- * Left out: functions, classes, exceptions, comprehensions, tuples, dictionaries, slices, formats in f-strings.
+ * Left out: functions, classes, exceptions, comprehensions, tuples, dictionaries, slices, format specifiers in
+ * f-strings.
  */
 export type Expression =
   | { readonly is: 'value'; readonly value: string | number | boolean | null }
@@ -29,7 +30,7 @@ export type Statement =
 
 export type Block = readonly Statement[]
 
-/** Thrown where the program is not understood, and caught at the program's door. */
+/** Thrown for unsupported syntax and caught at the entry point. */
 export interface NotUnderstood {
   readonly line: string
 }
@@ -38,8 +39,6 @@ interface Line {
   readonly indent: number
   readonly text: string
 }
-
-// ---- expressions ----
 
 const TOKEN =
   /\s*(?:([fr]?)("""[\s\S]*?"""|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*")|(\d+\.?\d*)|([A-Za-z_]\w*)|(\/\/|\*\*|[=!<>]=|[-+*/%<>=()[\],.]))/y
@@ -90,7 +89,7 @@ function expect(cursor: Cursor, text: string): void {
   if (!takes(cursor, text)) throw { line: cursor.line } satisfies NotUnderstood
 }
 
-/** From the loosest to the tightest. */
+/** Binary operators, from the lowest to the highest precedence. */
 const LEVELS: readonly (readonly string[])[] = [
   ['or'],
   ['and'],
@@ -181,8 +180,6 @@ export function readExpression(line: string): Expression {
   return found
 }
 
-// ---- statements ----
-
 const isOpen = (text: string): boolean => {
   const signs = text.replace(/'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"/g, '')
   return (signs.match(/[([]/g)?.length ?? 0) > (signs.match(/[)\]]/g)?.length ?? 0)
@@ -229,7 +226,7 @@ interface Reader {
 
 const COMPOUND = /^(if|elif|else|while|for)\b(.*?):(?!=)\s*((?:[^:'"]|'[^']*'|"[^"]*")*)$/s
 
-/** What hangs below a line: behind its colon, or on the next lines. */
+/** Parses the body of a compound statement, either after the colon or as an indented block. */
 function bodyOf(reader: Reader, { indent }: Line, rest: string): Block {
   return rest ? simpleOnes(rest) : block(reader, indent + 1)
 }
@@ -240,7 +237,7 @@ function otherwiseOf(reader: Reader, indent: number): Block {
   return compound(reader)
 }
 
-/** Also of `elif`, which is an `if` within `else`. */
+/** `elif` is parsed as an `if` nested in `else`. */
 function compound(reader: Reader): Block {
   const line = reader.lines[reader.at++]!
   const [, word, head = '', rest = ''] = COMPOUND.exec(line.text) ?? []

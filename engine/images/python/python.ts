@@ -1,8 +1,8 @@
 /**
- * `python3`: small programs that manifests bring along, as text or as a file, and `-m http.server`.
+ * `python3`: runs small scripts from `-c` or from a file. `-m http.server` is in ../clients.ts.
  *
  * Upstream: Python 3.13
- * Left out: its prompt, other modules than the few that such programs ask their surroundings with.
+ * Left out: the REPL; modules other than the few that scripts use to inspect their environment.
  */
 import { isProblem } from '../file-tree.ts'
 import { type Program, type ProgramHost, type ProgramOutput, unhandled } from '../program.ts'
@@ -16,7 +16,7 @@ interface Given {
   readonly argv: readonly string[]
 }
 
-/** `-c TEXT` or a file, and what stands behind. */
+/** Returns the script from `-c TEXT` or a file with its arguments, or an error message. */
 function givenTo({ argv, files, hasInput, workingDirectory }: ProgramHost): Given | string {
   const at = argv.findIndex((word, i) => i > 0 && (word === '-c' || !word.startsWith('-')))
   if (at < 0 && !hasInput) return { text: '', argv: [''] }
@@ -39,7 +39,7 @@ function understood(text: string): Block | string {
   }
 }
 
-/** Whether it would run, or end with a mistake that Python would find as well. */
+/** Whether the script is supported, or fails with an error that real Python would also report. */
 export function isUnderstood(host: ProgramHost): boolean {
   const given = givenTo(host)
   return typeof given === 'string' ? !host.argv.includes('-m') : typeof understood(given.text) !== 'string'
@@ -60,7 +60,7 @@ function goOn(host: ProgramHost, sleeps: number): ProgramOutput {
   return { ...said, ...(stderr && { stderr }), exit: rest.exit }
 }
 
-/** Its state is how many times it has slept. */
+/** The state is the number of completed sleeps. */
 export const python: Program<number> = {
   run: (sleeps = 0, input, host) => {
     if (input.type === 'signal') return [sleeps, unhandled(input.signal, host)]

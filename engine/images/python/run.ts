@@ -1,6 +1,6 @@
 /**
- * Runs a small Python program up to where it sleeps. To go on it is run again from its beginning, as far as the next time: it asks for
- * nothing that may have changed.
+ * Interprets a Python program until it sleeps or exits. To resume, it replays the program from the start up to the next
+ * sleep, which is safe because the program's inputs cannot change.
  */
 import { type Millis, seconds } from '../../std/time.ts'
 import type { Block, Expression, Statement } from './parse.ts'
@@ -16,12 +16,12 @@ export interface Surroundings {
 interface Run extends Surroundings {
   readonly names: Map<string, Value>
   printed: string
-  /** How many times it may still sleep and go on. */
+  /** The number of sleeps still to skip during replay. */
   sleeps: number
   steps: number
 }
 
-/** How it came to rest. */
+/** Why execution stopped. */
 export type Rest = { readonly exit: number; readonly error?: string } | { readonly sleep: Millis }
 
 type Leap = Rest | { readonly leaves: 'break' | 'continue' }
@@ -125,7 +125,7 @@ const METHODS: Readonly<Record<string, (text: string, words: readonly Value[]) =
   endswith: (text, [last]) => text.endsWith(String(last)),
 }
 
-/** `os.environ.get`, of what is only names. */
+/** The dotted name of an attribute chain, such as `os.environ.get`. */
 function pathOf(expression: Expression): string {
   if (expression.is === 'name') return expression.name
   return expression.is === 'attribute' ? `${pathOf(expression.of)}.${expression.name}` : ''
@@ -187,7 +187,7 @@ function valueOf(run: Run, expression: Expression): Value {
   }
 }
 
-/** Whether the loop goes on behind this round. */
+/** Runs one iteration and returns whether the loop continues. */
 function round(run: Run, body: Block): boolean {
   try {
     follow(run, body)
@@ -229,13 +229,16 @@ const follow = (run: Run, body: Block): void => {
 
 const OUTSIDE = { break: "'break' outside loop", continue: "'continue' not properly in loop" } as const
 
-/** How something thrown ends the program. Values are not checked before they are worked with: what JavaScript refuses, Python does too. */
+/**
+ * Converts a thrown value to an exit. Operands are not type-checked, so a JavaScript error stands in for Python's
+ * TypeError.
+ */
 function restFrom(thrown: Leap | Error): Rest {
   if (thrown instanceof Error) return { exit: 1, error: `TypeError: kubefold: ${thrown.message}` }
   return 'leaves' in thrown ? { exit: 1, error: `SyntaxError: ${OUTSIDE[thrown.leaves]}` } : thrown
 }
 
-/** What it prints after it has slept so many times, and how that ends. */
+/** Returns the output printed after the given number of sleeps, and the outcome. */
 export function runProgram(program: Block, around: Surroundings, sleeps: number): readonly [printed: string, Rest] {
   const run: Run = { ...around, names: new Map([['__name__', '__main__']]), printed: '', sleeps, steps: 0 }
   try {

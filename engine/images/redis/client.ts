@@ -1,7 +1,7 @@
 /**
- * redis-cli: one command from its arguments, or a prompt for many.
+ * redis-cli: runs one command from its arguments, or an interactive prompt.
  *
- * Left out: all options but those that name a server.
+ * Left out: options other than `-h` and `-p`.
  */
 import { conversing } from '../conversation.ts'
 import type { ProgramHost, ProgramOutput } from '../program.ts'

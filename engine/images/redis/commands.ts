@@ -1,8 +1,8 @@
 /**
- * What one can ask of redis: a command is a function from what it holds to what it holds then, and a reply.
+ * Redis commands, each a pure function from the server state to a new state and a reply.
  *
  * Upstream: src/commands of redis 7.4, src/t_list.c
- * Left out: hashes, sets, streams, transactions, scripts, keys that expire; blocking commands answer at once.
+ * Left out: hashes, sets, streams, transactions, scripts, key expiry. Blocking commands return immediately.
  */
 import { matchesPattern } from '../../shell/pattern.ts'
 import { changedSetting, type Settings, settingsLike } from './settings.ts'
@@ -21,7 +21,7 @@ export type Reply =
 type Done = readonly [Holdings, Reply]
 
 interface Command {
-  /** How many words it takes; one more or fewer is wrong. */
+  /** The minimum and maximum number of arguments. */
   readonly least: number
   readonly most?: number
   readonly run: (holdings: Holdings, args: readonly string[]) => Done
@@ -50,13 +50,13 @@ const textAt = ({ values }: Holdings, key: string): string | undefined =>
 
 const isList = (value: Holdings['values'][string] | undefined): value is readonly string[] => Array.isArray(value)
 
-/** A command of one text, which may not be there yet. */
+/** Wraps a command on a string key. A missing key reads as an empty string. */
 const onText =
   (run: (holdings: Holdings, key: string, value: string, args: readonly string[]) => Done): Command['run'] =>
   (holdings, [key = '', ...args]) =>
     isList(holdings.values[key]) ? [holdings, WRONG_TYPE] : run(holdings, key, textAt(holdings, key) ?? '', args)
 
-/** A command of one list; an empty one is none. */
+/** Wraps a command on a list key. A list that becomes empty is deleted. */
 const onList =
   (run: (items: readonly string[], args: readonly string[]) => readonly [readonly string[], Reply]): Command['run'] =>
   (holdings, [key = '', ...args]) => {
@@ -72,7 +72,7 @@ const pushed = (items: readonly string[]): readonly [readonly string[], Reply] =
 const taken = (items: readonly string[], at: 0 | -1): readonly [readonly string[], Reply] =>
   items.length === 0 ? [items, NOTHING] : [at === 0 ? items.slice(1) : items.slice(0, -1), text(items.at(at)!)]
 
-/** The last of so many; `-1` is the last of all. */
+/** Converts an inclusive stop index to a `slice` end; `-1` is the last element. */
 const endOf = (last: number): number | undefined => (last === -1 ? undefined : last + 1)
 
 function added(holdings: Holdings, key: string, by: number): Done {
@@ -99,7 +99,7 @@ function leave(holdings: Holdings, keys: readonly string[]): Done {
 
 const popping = (at: 0 | -1): Command => ({ least: 1, most: 1, run: onList((items) => taken(items, at)) })
 
-/** The reply of those that would wait names the list as well. */
+/** BLPOP and BRPOP, whose reply also names the list. */
 const waiting = (at: 0 | -1): Command => ({
   least: 2,
   run: (holdings, args) => {
@@ -168,7 +168,7 @@ const WORDS = /"([^"]*)"|'([^']*)'|(\S+)/g
 
 const quoted = (args: readonly string[]): string => args.map((word) => `'${word}' `).join('')
 
-/** One command on one line. */
+/** Parses and executes one command line. */
 export function obey(holdings: Holdings, line: string): Done {
   const [name = '', ...args] = [...line.matchAll(WORDS)].map(([, double, single, plain]) => double ?? single ?? plain!)
   const command = COMMANDS[name.toUpperCase()]
@@ -179,7 +179,7 @@ export function obey(holdings: Holdings, line: string): Done {
     : run(holdings, args)
 }
 
-/** As a program reads it, without marks. */
+/** The raw reply format, used when stdout is not a TTY. */
 export function plainText(reply: Reply): string {
   if (reply.is === 'nothing') return ''
   if (reply.is === 'number') return String(reply.number)
@@ -190,7 +190,7 @@ const inQuotes = (said: string): string => `"${said.replaceAll('\\', '\\\\').rep
 
 const SHOWN = { status: (said: string) => said, text: inQuotes, error: (said: string) => `(error) ${said}` } as const
 
-/** As somebody at a terminal reads it, who should know a number from a text. */
+/** The reply format on a TTY, with type annotations and quotes. */
 export function markedText(reply: Reply): string {
   if (reply.is === 'nothing') return '(nil)'
   if (reply.is === 'number') return `(integer) ${reply.number}`

@@ -1,8 +1,8 @@
 /**
- * redis: keys with texts and lists, which programs in the cluster set and read over a line protocol of our own making, and followers that
- * ask their leader.
+ * A Redis server with string and list keys, and followers that proxy to the leader. Clients use a simplified protocol
+ * on top of HTTP.
  *
- * Left out: persistence; the real protocol; passwords.
+ * Left out: persistence, the RESP protocol, authentication.
  */
 
 import { queryOf } from '../../std/http.ts'
@@ -25,7 +25,7 @@ const banner = (port: number, role = ''): string =>
     '',
   ].join('\n')
 
-/** `redis-server /etc/redis.conf --maxmemory 2mb`; the path of a file that cannot be read. */
+/** Parses `redis-server /etc/redis.conf --maxmemory 2mb`. Returns the path if the file cannot be read. */
 function settingsOf({ argv, files }: ProgramHost): Settings | { readonly missing: string } {
   const words = argv.slice(argv.findIndex((word) => word.endsWith('redis-server')) + 1 || 1)
   const [path] = words[0]?.startsWith('-') ? [] : words
@@ -53,7 +53,7 @@ function begin(host: ProgramHost): Step {
   ]
 }
 
-/** Commands come as requests: `/?c=SET%20key%20value`, and with `t` from somebody at a terminal. */
+/** Commands arrive as `/?c=SET%20key%20value`. The parameter `t` requests the TTY format. */
 function step(state: Holdings | undefined, input: ProgramInput, host: ProgramHost): Step {
   if (!state) return begin(host)
   if (input.type === 'signal')
@@ -66,7 +66,7 @@ function step(state: Holdings | undefined, input: ProgramInput, host: ProgramHos
 
 export const redis: Program<Holdings> = { ignoresEnvironment: true, run: step }
 
-/** A follower keeps no values of its own here: it is asked for reading and asks its leader. */
+/** A follower stores no data and forwards every command to the leader. */
 export const redisFollower: Program<string> = serving({
   ports: () => [PORT],
   banner: () => banner(PORT, ' (follower of redis-leader:6379)'),

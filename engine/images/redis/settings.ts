@@ -1,8 +1,8 @@
 /**
- * How redis is configured: by a file, by words behind its name, and while it runs.
+ * Redis configuration from a file, command-line options and CONFIG SET.
  *
  * Upstream: src/config.c of redis 7.4
- * Left out: most settings, and what those that are there bring about; values are not checked.
+ * Left out: most settings, the effects of those listed here except `port`, and value validation.
  */
 import { matchesPattern } from '../../shell/pattern.ts'
 
@@ -32,24 +32,24 @@ const UNITS: Readonly<Record<string, number>> = {
   gb: 1024 ** 3,
 }
 
-/** `2mb` is told as bytes. */
+/** Converts `maxmemory` values such as `2mb` to bytes. */
 function told(name: string, value: string): string {
   const [, digits = '', unit = ''] = /^(\d+)([a-z]+)$/i.exec(value) ?? []
   const size = UNITS[unit.toLowerCase()]
   return name === 'maxmemory' && size ? String(Number(digits) * size) : value
 }
 
-/** Undefined when there is no such setting. */
+/** Returns undefined for an unknown setting. */
 export const changedSetting = (settings: Settings, name: string, value: string): Settings | undefined =>
   name.toLowerCase() in USUAL ? { ...settings, [name.toLowerCase()]: told(name, value) } : undefined
 
-/** `maxmemory*`: names and values in turn. */
+/** The settings that match a glob, as alternating names and values. */
 export const settingsLike = (settings: Settings, pattern: string): readonly string[] =>
   Object.entries(settings)
     .filter(([name]) => matchesPattern(name, pattern.toLowerCase()))
     .flat()
 
-/** What a file says, line by line. Settings that mean nothing here are passed over. */
+/** Parses a configuration file. Unknown settings are ignored. */
 export const settingsIn = (text: string, before: Settings = USUAL): Settings =>
   text
     .split('\n')

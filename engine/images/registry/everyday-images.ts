@@ -1,6 +1,6 @@
 /**
- * The images that every cluster runs, and how images are described. All others are in public-images.ts, which is loaded with the first
- * pull of one of them.
+ * The images that nearly every cluster runs (pause, CoreDNS, nginx), and builders for image definitions. All other
+ * images are in public-images.ts.
  */
 import { digestOf, type ImageContent, type RegistryImage } from './image-content.ts'
 
@@ -11,7 +11,7 @@ export interface Known extends ImageContent {
   readonly megabytes: number
 }
 
-/** An image whose one program is run by default and serves. */
+/** Defines an image whose entrypoint is a single server program. */
 export const server = (
   program: string,
   path: string,
@@ -27,7 +27,7 @@ export const server = (
   ...more,
 })
 
-/** Those most asked for, with their tags; official-images.ts has all. */
+/** The most common versions and their tags. official-images.ts has the full list. */
 const NGINX: Readonly<Record<string, readonly string[]>> = {
   '1.31.4': ['latest', '1'],
   '1.28.3': ['1.28'],
@@ -82,13 +82,13 @@ export const imageOf = (repository: string, { tags, megabytes, ...content }: Kno
   sizeBytes: Math.round(megabytes * MB),
 })
 
-/** One tag is one image: another tag, another digest. */
+/** Each tag is a separate image with its own digest. */
 const imagesOf = (repository: string, known: readonly Known[]): readonly RegistryImage[] =>
   known.flatMap((image) => image.tags.map((tag) => imageOf(repository, { ...image, tags: [tag] })))
 
 type Table = Readonly<Record<string, readonly Known[]>>
 
-/** Images by repository, made when they are asked for. */
+/** Returns a lookup by repository that builds the images on first use. */
 export function imagesIn(table: Table): (repository: string) => readonly RegistryImage[] | undefined {
   const made = new Map<string, readonly RegistryImage[]>()
   return (repository) => {
@@ -98,7 +98,6 @@ export function imagesIn(table: Table): (repository: string) => readonly Registr
   }
 }
 
-/** By their repository. */
 export const everydayImages = imagesIn({
   'docker.io/library/nginx': Object.entries(NGINX).map(([version, tags]) => nginx([version, ...tags], 72, version)),
   'registry.k8s.io/coredns/coredns': [

@@ -1,41 +1,41 @@
-/** What is inside an image, as far as it matters here: what it runs, as whom, with which files, and what it weighs. */
+/** The simulated content of a container image: its configuration (entrypoint, user, environment), files and size. */
 import { drawing } from '../../std/draw.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Files } from '../file-tree.ts'
 
 export interface Executable {
   readonly path: string
-  /** A key of the catalogue of programs. */
+  /** A name in the program registry. */
   readonly program: string
 }
 
 export interface ImageContent {
   readonly entrypoint?: readonly string[]
   readonly command?: readonly string[]
-  /** The entrypoint is a script that runs what it is given, unless that is only options for the server. */
+  /** The entrypoint is a wrapper script that execs its arguments, unless they are options for the server. */
   readonly handsOver?: true
   readonly environment?: readonly (readonly [name: string, value: string])[]
   /** `1000`, `app`, `65535:65535` */
   readonly user?: string
   readonly workingDirectory?: string
   readonly stopSignal?: 'SIGTERM' | 'SIGQUIT' | 'SIGINT' | 'SIGUSR1'
-  /** Paths that are volumes of the container's own. */
+  /** The Dockerfile's VOLUME paths. */
   readonly volumes?: readonly string[]
-  /** Beside the shell's. */
+  /** Programs in addition to the shell's commands. */
   readonly executables?: readonly Executable[]
-  /** Where its server listens, as its Dockerfile says. */
+  /** The Dockerfile's EXPOSE ports. */
   readonly exposes?: readonly number[]
-  /** A program that is run for every name that leads to none. */
+  /** The fallback program for command names that the image does not define. */
   readonly otherwise?: string
-  /** Whether there is a shell, and whose small programs come with it: busybox's, or the fewer ones of Debian. */
+  /** Whether the image has a shell, and which utilities: busybox's (true) or Debian's smaller set. */
   readonly shell: boolean | 'debian'
-  /** Programs beside those: `curl`. */
+  /** Additional commands, such as `curl`. */
   readonly tools?: readonly string[]
-  /** Users beside the usual ones, each with a group of its name and number: `{ nginx: 101 }`. */
+  /** Additional users, each with a group of the same name and ID: `{ nginx: 101 }`. */
   readonly accounts?: Readonly<Record<string, number>>
-  /** Files over the usual ones. */
+  /** Files added on top of the base file system. */
   readonly files?: Readonly<Record<string, string>>
-  /** All of its files, where it was built from a Dockerfile. */
+  /** The complete file system of an image built from a Dockerfile. */
   readonly tree?: Files
 }
 
@@ -45,13 +45,16 @@ export interface RegistryImage extends ImageContent {
   readonly tags: readonly string[]
   readonly digest: string
   readonly sizeBytes: number
-  /** Who may fetch it; everyone when absent. */
+  /** The credentials required to pull the image; public if absent. */
   readonly account?: { readonly username: string; readonly password: string }
-  /** How long fetching it takes; by its size when absent. */
+  /** The pull duration; derived from the size if absent. */
   readonly pullMillis?: Millis
 }
 
-/** What an image starts when it is given these words: one that only prepares its server runs whatever else they name. */
+/**
+ * The command line that an image runs for the given arguments. A wrapper entrypoint is skipped if they name another
+ * program.
+ */
 export function startedWith(content: ImageContent, words: readonly string[]): readonly string[] {
   const { entrypoint = [], executables = [], handsOver } = content
   const [first = '-'] = words
@@ -59,7 +62,7 @@ export function startedWith(content: ImageContent, words: readonly string[]): re
   return handsOver && isOther ? words : [...entrypoint, ...words]
 }
 
-/** Sixty-four hexadecimal digits that only depend on `text`. */
+/** A deterministic digest of `text` that looks like SHA-256. */
 export function digestOf(text: string): string {
   const draw = drawing(0)
   let digits = ''

@@ -1,6 +1,6 @@
 /**
- * The files inside an image: the usual directories, the accounts, the shell with its small programs, and what the image
- * itself brings. Every container of the image begins with the same map.
+ * Builds the root file system of an image: standard directories, accounts, shell utilities and the image's own files.
+ * All containers of an image start from the same persistent map.
  */
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { directory, type Files, link, noFiles, parentOf, textFile } from '../file-tree.ts'
@@ -19,22 +19,22 @@ VERSION_ID="12"
 ID=debian
 `
 
-/** There only where the small programs are busybox's. */
+/** Exists only in busybox-based images. */
 export const BUSYBOX_PATH = '/bin/busybox'
 
-/** Debian keeps all programs below /usr, and links from where they once were. */
+/** Debian has a merged /usr: /bin and /sbin are symlinks. */
 const placeIn = (content: ImageContent | undefined, path: string): string =>
   content?.shell === 'debian' ? path.replace(/^\/s?bin\//, '/usr$&') : path
 
-/** Small programs that come with every shell. */
+/** Utilities in every image that has a shell. */
 const EVERYWHERE =
   'awk base64 basename cat chmod chown chroot clear cmp cp cut date dd df diff dirname dmesg du echo egrep env expr false fgrep find grep gzip head hostname id ln ls md5sum mkdir mktemp more mount mv nl nproc od paste printenv printf pwd readlink realpath rev rm rmdir sed seq sh sha1sum sha256sum sha512sum sleep sort stat tac tail tar tee test timeout touch tr true tty uname uniq wc whoami xargs yes '
 
-/** With busybox there is everything that one looks at a network and at processes with. */
+/** busybox adds network and process tools. */
 const BUSYBOX =
   'arp ash free gunzip hexdump ifconfig ip kill less nc netstat nslookup pgrep pidof ping pkill ps route sysctl time top traceroute uptime vi watch wget zcat'
 
-/** Names that a shell finds in its path, besides the image's own programs. */
+/** The commands on the PATH, in addition to the image's own programs. */
 export const installedIn = ({ shell, tools = [] }: ImageContent): readonly string[] =>
   shell ? [...(EVERYWHERE + (shell === true ? BUSYBOX : 'apt apt-get bash getent')).split(' '), ...tools] : []
 
@@ -78,10 +78,10 @@ export function imageFiles(content: ImageContent | undefined): Files {
   return files
 }
 
-/** The lines of /etc/passwd or /etc/group. */
+/** Parses /etc/passwd or /etc/group. */
 export const accountRows = (files: Files, path: string): readonly (readonly string[])[] =>
   (getSorted(files, path)?.text ?? '').split('\n').map((line) => line.split(':'))
 
-/** Who has this name or number there. */
+/** Finds an entry by name or ID. */
 export const accountRow = (files: Files, path: string, who: string): readonly string[] | undefined =>
   accountRows(files, path).find(([name, , id]) => who !== '' && (name === who || id === who))

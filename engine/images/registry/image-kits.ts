@@ -1,4 +1,4 @@
-/** What many images have in common: a distribution with its small programs, or a server with a script in front. */
+/** Building blocks for image definitions: base distributions and servers with an entrypoint script. */
 import { type Known, server } from './everyday-images.ts'
 import type { ImageContent } from './image-content.ts'
 
@@ -6,7 +6,7 @@ export const SHELL: ImageContent = { command: ['sh'], shell: true }
 
 export const DEBIAN = { shell: 'debian' } as const
 
-/** Alpine is busybox with packages. */
+/** Alpine is busybox plus a package manager. */
 export const ALPINE_TOOLS = ['apk', 'getent']
 
 export const ALPINE: Partial<ImageContent> = {
@@ -17,7 +17,7 @@ export const ALPINE: Partial<ImageContent> = {
   },
 }
 
-/** It comes with more than Debian's. */
+/** Ubuntu also ships procps. */
 export const UBUNTU: Partial<ImageContent> = {
   tools: ['free', 'kill', 'pgrep', 'pidof', 'pkill', 'ps', 'top', 'uptime', 'watch'],
   files: {
@@ -26,7 +26,7 @@ export const UBUNTU: Partial<ImageContent> = {
   },
 }
 
-/** Programs beside a server, with their paths. */
+/** Adds executables in the directory `path` to an image. */
 export const beside = (path: string, programs: Readonly<Record<string, string>>, server: Known): Known => ({
   ...server,
   executables: [
@@ -42,7 +42,7 @@ export const withShell = (tags: readonly string[], megabytes: number, command: r
   megabytes,
 })
 
-/** A server as its makers pack it: with a script in front that also runs other things. */
+/** A server image whose entrypoint script also runs other commands, as in the official images. */
 export const packed = (program: string, path: string, tags: readonly string[], megabytes: number, more = {}): Known =>
   server(program, path, tags, megabytes, { handsOver: true, ...more })
 

@@ -1,6 +1,6 @@
 /**
- * What an image is called: `nginx`, `nginx:1.27`, `registry.example/team/app@sha256:…`. Names are completed the way
- * Docker began and everyone else kept: no registry means docker.io, no owner means library, no tag means latest.
+ * Parses image references such as `nginx`, `nginx:1.27` and `registry.example/team/app@sha256:…`. As in Docker, the
+ * registry defaults to docker.io, the namespace to library and the tag to latest.
  *
  * Upstream: github.com/distribution/reference, pkg/util/parsers
  */
@@ -12,7 +12,7 @@ export interface ImageReference {
   readonly path: string
   readonly tag: string | undefined
   readonly digest: string | undefined
-  /** Complete: `docker.io/library/nginx:latest`. */
+  /** The normalized reference: `docker.io/library/nginx:latest`. */
   readonly name: string
 }
 
@@ -30,7 +30,7 @@ const DIGEST = /^[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]
 
 const bad = (problem: string): BadReference => ({ problem: `invalid reference format${problem}` })
 
-/** The registry is named by a dot, a port, `localhost`, or a capital, which no path may have. */
+/** The first component is a registry if it has a dot, a port or an upper-case letter, or is `localhost`. */
 function splitRegistry(name: string): readonly [registry: string, path: string] {
   const slash = name.indexOf('/')
   const first = name.slice(0, slash)
@@ -39,7 +39,7 @@ function splitRegistry(name: string): readonly [registry: string, path: string] 
   return [first === 'index.docker.io' ? 'docker.io' : first, name.slice(slash + 1)]
 }
 
-/** Few images are named, and each of them by every Pod. */
+/** Results are cached, because many Pods share few images. */
 const MOST_KNOWN = 10_000
 const known = new Map<string, ImageReference | BadReference>()
 

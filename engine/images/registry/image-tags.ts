@@ -1,9 +1,9 @@
 /**
- * Which tags a public image has: `1.27.5`, `1.27` and `1` for its versions, and words behind them for what they are built on, as in
+ * Decides which tags of a public image exist: versions (`1.27.5`, `1.27`, `1`) with optional variant suffixes, as in
  * `3.12-slim-bookworm`.
  *
  * Upstream: github.com/docker-library/official-images
- * Left out: versions before their release. One that was skipped counts as published, and so does any word that another image has.
+ * Left out: pre-releases. Skipped patch versions count as published, and every variant is accepted for every image.
  */
 export interface TagMeaning {
   /** `1.27.5`, also for `1.27-alpine` */
@@ -11,7 +11,7 @@ export interface TagMeaning {
   readonly isAlpine: boolean
 }
 
-/** Instead of a list of versions: there are too many, and whatever looks like a version is one. */
+/** Used in place of a version list to accept any version. */
 export const ANY_VERSION = '*'
 
 const NEWEST = /^(latest|stable|mainline|lts|current)$/
@@ -23,7 +23,9 @@ type Series = readonly [name: string, last?: string]
 
 const newestOf = ([name, last]: Series): string => (last === undefined ? name : `${name}.${last}`)
 
-/** Undefined when it has never been. Undefined as `asked`: the newest. */
+/**
+ * Resolves a requested version, or the newest if `requested` is undefined. Returns undefined if it was never released.
+ */
 function versionIn(versions: string, asked: string | undefined): string | undefined {
   if (versions === ANY_VERSION) return asked ?? '1'
   const series = versions.split(' ').map((text) => text.split(':') as unknown as Series)
@@ -36,7 +38,7 @@ function versionIn(versions: string, asked: string | undefined): string | undefi
   return series.some(isOlder) ? asked : undefined
 }
 
-/** Undefined when there is no such tag. */
+/** Returns undefined if the tag does not exist. */
 export function readTag(tag: string, versions: string): TagMeaning | undefined {
   const [first = '', ...rest] = tag.split('-')
   const asked = /^v?\d+(\.\d+)*$/.test(first) ? first : undefined
@@ -45,7 +47,7 @@ export function readTag(tag: string, versions: string): TagMeaning | undefined {
   return version === undefined ? undefined : { version, isAlpine: variants.some((word) => word.startsWith('alpine')) }
 }
 
-/** All that say only a version. */
+/** Lists all tags without a variant suffix. */
 export const plainTags = (versions: string): readonly string[] =>
   versions.split(' ').flatMap((text) => {
     const [name = '', last] = text.split(':')

@@ -1,9 +1,9 @@
 /**
- * The official images of the public hub, and a few that are as well known: any version that there has been, on Debian and on Alpine. What is not
- * modelled of a server runs all the same, and can be connected to.
+ * The Docker Official Images and a few other popular ones, in every released version, with Debian and Alpine variants.
+ * Servers that are not modeled still run and accept connections.
  *
  * Upstream: github.com/docker-library/official-images
- * Left out: what differs between versions, but for nginx.
+ * Left out: differences between versions, except for nginx.
  */
 import { imageOf, type Known, nginx, server } from './everyday-images.ts'
 import type { RegistryImage } from './image-content.ts'
@@ -12,15 +12,15 @@ import type { ImageReference } from './image-reference.ts'
 import { ANY_VERSION, plainTags, readTag, type TagMeaning } from './image-tags.ts'
 import { OFFICIAL_VERSIONS } from './official-versions.ts'
 
-/** Its server is a stand-in, which listens there and says that it is one. */
+/** An image whose server is a stand-in on the given port. */
 const standIn = (port: number, megabytes: number, path = '/entrypoint.sh'): Known =>
   packed(`stand-in ${port}`, path, [], megabytes)
 
-/** Programs that fetch what others wrote, or make one program of many files: they run, and nothing comes of it. */
+/** Adds package managers and compilers, which succeed without doing anything. */
 const makers = (names: string, known: Known): Known =>
   beside('/usr/local/bin', Object.fromEntries(names.split(' ').map((name) => [name, 'stand-in'])), known)
 
-/** A language: its own prompt is not modelled, its shell is. */
+/** A language runtime image. The shell works; the interpreter is not modeled. */
 const language = (command: string, megabytes: number, tools: string): Known =>
   makers(
     tools,
@@ -31,7 +31,7 @@ const WORKS = '<html><body><h1>It works!</h1></body></html>\n'
 
 type Made = Known | ((version: string) => Known)
 
-/** As they are on Debian. */
+/** The Debian variants. */
 const OFFICIAL: Readonly<Record<keyof typeof OFFICIAL_VERSIONS, Made>> = {
   adminer: standIn(8080, 118),
   alpine: { ...withShell([], 3.6, ['/bin/sh']), ...ALPINE },
@@ -110,7 +110,7 @@ const OFFICIAL: Readonly<Record<keyof typeof OFFICIAL_VERSIONS, Made>> = {
   wordpress: packed('wordpress', '/usr/local/bin/apache2-foreground', [], 210),
 }
 
-/** Options and addresses are for curl; what is a command runs by itself. */
+/** The entrypoint passes options and URLs to curl and execs any other command. */
 const CURL_FIRST = `#!/bin/sh
 case "$1" in
   -*) exec curl "$@" ;;
@@ -127,7 +127,7 @@ const CURL: Known = {
   tools: [...ALPINE_TOOLS, 'curl'],
 }
 
-/** By their makers, with whatever version. */
+/** Vendor images, which exist in any version. */
 const OTHERS: Readonly<Record<string, Known>> = {
   'docker.io/alpine/k8s': {
     ...withShell([], 245, ['bash']),
@@ -155,7 +155,7 @@ const OTHERS: Readonly<Record<string, Known>> = {
   'quay.io/prometheus/prometheus': standIn(9090, 110, '/bin/prometheus'),
 }
 
-/** The hub's own place for them, and copies of it. */
+/** Docker Hub's `library` namespace and its mirrors. */
 const HUB = /^(?:docker\.io|mirror\.gcr\.io|public\.ecr\.aws\/docker)\/library\//
 
 interface Family {
@@ -171,7 +171,7 @@ function familyOf(repository: string): Family | undefined {
   return { versions: OFFICIAL_VERSIONS[official], made: OFFICIAL[official] }
 }
 
-/** A third of the size, and the small programs of busybox. */
+/** The Alpine variant has busybox utilities and a third of the size. */
 const onAlpine = (known: Known): Known => ({
   ...known,
   shell: true,
@@ -184,7 +184,7 @@ function contentOf({ made }: Family, { version, isAlpine }: TagMeaning): Known {
   return isAlpine ? onAlpine(known) : known
 }
 
-/** The image that is asked for, if there is one; undefined when there is no such repository. */
+/** Returns the candidate images for a reference, or undefined if the repository does not exist. */
 export function officialImages({ repository, tag, digest }: ImageReference): readonly RegistryImage[] | undefined {
   const family = familyOf(repository)
   const tags = digest === undefined ? [tag ?? 'latest'] : ['latest', ...plainTags(family?.versions ?? '')]

@@ -1,5 +1,5 @@
 /**
- * Which versions the official images of the public hub have had, the newest last: `1.27:5` stands for 1.27.0 to 1.27.5.
+ * The released versions of the Docker Official Images, newest last. `1.27:5` stands for 1.27.0 to 1.27.5.
  *
  * Upstream: github.com/docker-library/official-images, as of August 2026
  */

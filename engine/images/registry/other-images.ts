@@ -1,8 +1,9 @@
 /**
- * Images of others that guides have one install: whatever there is of these makers, in any version, is there and runs as a stand-in.
+ * Third-party images that installation guides use. Every repository and tag of these publishers exists and runs as a
+ * stand-in.
  *
- * Upstream: the registries of these makers
- * Left out: which images and which versions a maker really has.
+ * Upstream: the publishers' registries
+ * Left out: the actual lists of repositories and versions.
  */
 import { certificateText } from '../../std/certificate.ts'
 import { imageOf, type Known } from './everyday-images.ts'
@@ -43,7 +44,10 @@ const ANYTHING: Omit<Known, 'tags'> = {
   megabytes: 40,
 }
 
-/** Keeps a certificate for a webhook in a Secret, and says in the webhook's configuration whom to trust. */
+/**
+ * kube-webhook-certgen: stores a webhook certificate in a Secret and patches the `caBundle` of the webhook
+ * configuration.
+ */
 const CERTIFICATE_KEEPER = `#!/bin/sh
 for word in "$@"; do
   case "$word" in
@@ -63,10 +67,10 @@ case "$1" in
 esac
 `
 
-/** In life it is made for each webhook. */
+/** The real tool generates a certificate for each webhook. */
 const CERTIFICATE = certificateText({ commonName: 'nil1', names: [], from: 0, days: 36_500, key: [0] })
 
-/** What others wait for, and is made by a program that is not modelled itself: then a stand-in takes its place. */
+/** An image that first runs a script to create the objects that other components wait for, then runs as a stand-in. */
 const beginning = (path: string, script: string): Omit<Known, 'tags'> => ({
   ...ANYTHING,
   entrypoint: [path],
@@ -89,7 +93,7 @@ function argoCd(): Omit<Known, 'tags'> {
   }
 }
 
-/** Says in the configuration of webhooks whom to trust. */
+/** A shell function that injects the `caBundle` into a webhook configuration. */
 const TRUSTING = `trust() {
   kubectl get "$1" "$2" -o json | jq --arg ca "$(base64 -w0 < /tls/cert)" '.webhooks[].clientConfig.caBundle = $ca' | kubectl replace -f - > /dev/null
 }
@@ -103,7 +107,7 @@ const CERT_MANAGER = `${TRUSTING}trust validatingwebhookconfiguration cert-manag
 trust mutatingwebhookconfiguration cert-manager-webhook
 `
 
-/** `argocd` and `argocd-server` in one: passwords are made, and everything else is left out. */
+/** Stands in for both `argocd` and `argocd-server`. It only creates the password Secrets. */
 const ARGO_CD = `secret() {
   kubectl get secret "$1" > /dev/null 2>&1 || kubectl create secret generic "$1" --from-literal="$2"="$(head -c 12 /etc/hostname | base64)"
 }
@@ -113,7 +117,7 @@ esac
 secret argocd-initial-admin-secret password
 `
 
-/** Of these more is modelled. */
+/** Images with more behavior than a stand-in. */
 const MODELLED: Readonly<Record<string, Omit<Known, 'tags'>>> = {
   'registry.k8s.io/ingress-nginx/controller': {
     entrypoint: ['/usr/bin/dumb-init', '--'],
@@ -146,7 +150,7 @@ const MODELLED: Readonly<Record<string, Omit<Known, 'tags'>>> = {
   },
 }
 
-/** Whatever is asked for, if it is of one of these makers. */
+/** Returns an image for any reference under one of these publishers. */
 export function otherImages({
   repository,
   tag = 'latest',

@@ -1,8 +1,8 @@
 /**
- * The public images that this simulation knows: those that documentation, tutorials and this course use. Sizes are about those of
- * the real ones; digests are made up, because what is inside is ours.
+ * The public images used by the Kubernetes documentation, tutorials and kubefold's lessons. Sizes approximate the real
+ * images; digests are synthetic.
  *
- * Left out: packages of Fedora and CentOS, which are taken for Debian.
+ * Left out: Fedora and CentOS packages; those images behave like Debian.
  */
 
 import { getSorted, setSorted } from '../../std/sorted.ts'
@@ -19,7 +19,7 @@ import { ALL_SERIES, besideOf, RELEASES } from './releases.ts'
 const guestbook = (tags: readonly string[]): Known =>
   packed('guestbook-frontend', '/usr/local/bin/apache2-foreground', tags, 165, { tools: ['curl'] })
 
-/** What its server of TLS would show; there is nothing in it. */
+/** Placeholders for agnhost's TLS certificate and key. */
 const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nkubefold\n-----END CERTIFICATE-----\n'
 const KEY = '-----BEGIN PRIVATE KEY-----\nkubefold\n-----END PRIVATE KEY-----\n'
 
@@ -37,14 +37,14 @@ const agnhost = (tags: readonly string[]): Known => ({
   megabytes: 53,
 })
 
-/** Says which picture it would show. */
+/** The nautilus and kitten images serve the name of their picture. */
 const picture = (name: string, tags: readonly string[]): Known => ({
   ...agnhost(tags),
   command: ['test-webserver'],
   files: { ...ALPINE.files, '/data.json': `{\n"image": "${name}.jpg"\n}\n` },
 })
 
-/** Its tag is the number that it tells. */
+/** hello-app reports the version in its tag. */
 const hello = (version: number): Known =>
   server(`hello-app ${version}.0.0`, '/hello-app', [`${version}.0`], 5, { shell: true })
 
@@ -73,7 +73,7 @@ const ZOOKEEPER = beside(
   { ...withShell(['1.0-3.4.10'], 150, ['/bin/bash']), ...DEBIAN, ...UBUNTU },
 )
 
-/** With a directory, and those above that are new, which a user may write. */
+/** Adds a directory and its missing parents, owned by `user`. */
 const ownedBy = (files: Files, path: string, user: number): Files =>
   ancestors(path).reduce(
     (all, part) => (getSorted(all, part) ? all : setSorted(all, part, { ...directory(), uid: user, gid: user })),
@@ -110,7 +110,7 @@ const TABLE: Readonly<Record<string, readonly Known[]>> = {
       user: '1001',
     },
   ],
-  /** For volumes: nothing in it runs. */
+  /** An OCI artifact for image volumes; it has no executables. */
   'quay.io/crio/artifact': [{ shell: false, tree: ARTIFACT, tags: ['v1', 'v2'], megabytes: 0.01 }],
   'docker.io/library/hello-world': [server('hello-world', '/hello', ['latest', 'linux'], 0.01, { shell: false })],
   'registry.k8s.io/redis': [redis(['e2e', 'latest', 'v1'], 155)],
@@ -230,7 +230,10 @@ const listed = imagesIn(TABLE)
 const ofRepository = (reference: ImageReference): readonly RegistryImage[] | undefined =>
   listed(reference.repository) ?? officialImages(reference) ?? otherImages(reference)
 
-/** Those that may be meant; undefined when there is no such repository. Somebody who names a real digest beside a tag means what has the tag here. */
+/**
+ * Returns the candidate images, or undefined if the repository does not exist. A reference with a tag and a real-world
+ * digest resolves by its tag.
+ */
 export function publicImages(reference: ImageReference): readonly RegistryImage[] | undefined {
   const { tag, digest } = reference
   const images = ofRepository(reference)

@@ -1,7 +1,7 @@
 /**
- * Why an image cannot be had, in the words of containerd and of the public hub.
+ * Image pull errors, with the messages of containerd and Docker Hub.
  *
- * Upstream: containerd's resolver and puller (texts of 2.4)
+ * Upstream: containerd's resolver and puller (messages of 2.4)
  */
 import type { ImageReference } from './image-reference.ts'
 import type { Credentials, Fetched } from './registry.ts'
@@ -32,7 +32,7 @@ const denied =
 
 const IP_WITH_PORT = /^\d+\.\d+\.\d+\.\d+:\d+$/
 
-/** A host that is no registry: nothing listens there, or nobody has that name. */
+/** The host is not a registry: the connection is refused or the name does not resolve. */
 function noRegistry(reference: ImageReference, nameserver: string): Fetched {
   const { registry, path, tag, digest } = reference
   const asked = `failed to do request: Head "https://${registry}/v2/${path}/manifests/${digest ?? tag}"`
@@ -42,7 +42,7 @@ function noRegistry(reference: ImageReference, nameserver: string): Fetched {
   return failedTo(reference, `${asked}: dial tcp: lookup ${host} on ${nameserver}:53: no such host`)
 }
 
-/** What an account that is wrong, or none, is told about a private repository. */
+/** The error for a private repository with missing or wrong credentials. */
 export function refusal(reference: ImageReference, credentials: Credentials | undefined): Fetched {
   if (!credentials) return failedTo(reference, denied)
   const token = 'https://auth.docker.io/token'
@@ -53,7 +53,7 @@ export function refusal(reference: ImageReference, credentials: Credentials | un
   )
 }
 
-/** Of nobody's repository. */
+/** The error for a repository that does not exist. */
 export function unknown(reference: ImageReference, nameserver: string): Fetched {
   if (!KNOWN_REGISTRIES.has(reference.registry)) return noRegistry(reference, nameserver)
   return reference.registry === 'docker.io' ? failedTo(reference, denied) : notFound(reference)

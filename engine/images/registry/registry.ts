@@ -1,9 +1,9 @@
 /**
- * What registries hold: the images this simulation knows, with the tags that exist, what they weigh and what they run. Everything
- * else does not exist.
+ * The simulated container registries: resolves an image reference to an image or a pull error. Images that kubefold
+ * does not know do not exist.
  *
- * Upstream: the distribution API
- * Left out: layers shared between images, mirrors, rate limits, platforms other than linux/amd64.
+ * Upstream: the OCI distribution API
+ * Left out: layers shared between images, rate limits, platforms other than linux/amd64.
  */
 import { part } from '../../std/part.ts'
 import { remembered } from '../../std/remembered.ts'
@@ -16,7 +16,7 @@ import type { ImageUse } from './resolve-image.ts'
 
 const seldom = part<typeof import('./seldom.ts')>('programs')
 
-/** A bit more than a gigabit, and some time to ask. */
+/** Pulls run at 60 MB/s, plus a fixed time for the registry round trips. */
 const BYTES_PER_MILLI = 60_000
 const ROUND_TRIPS: Millis = 400
 
@@ -33,7 +33,7 @@ export type Fetched = { readonly image: RegistryImage } | { readonly problem: st
 const matches = (image: RegistryImage, { tag, digest }: ImageReference): boolean =>
   digest === undefined ? image.tags.includes(tag ?? 'latest') : image.digest === digest
 
-/** What one registry has of what is asked for. */
+/** The result of looking up a reference in a registry. */
 interface Held {
   readonly isRepository: boolean
   readonly image: RegistryImage | undefined
@@ -44,7 +44,7 @@ const heldOf = (images: readonly RegistryImage[] | undefined, reference: ImageRe
   image: images?.find((image) => matches(image, reference)),
 })
 
-/** Public registries never change, and every Pod of a template asks for the same. */
+/** Memoized, because public registries never change and all Pods of a template pull the same image. */
 const heldInPublic = remembered((reference: ImageReference): Held => {
   const everyday = heldOf(everydayImages(reference.repository), reference)
   if (everyday.image) return everyday
@@ -60,7 +60,7 @@ function heldAnywhere(reference: ImageReference, mirror: readonly RegistryImage[
 const mayFetch = ({ account }: RegistryImage, credentials: Credentials | undefined): boolean =>
   !account || (account.username === credentials?.username && account.password === credentials.password)
 
-/** Asks the registry an image's name points to. */
+/** Pulls from the registry that the reference names. */
 export function fetchImage(
   reference: ImageReference,
   mirror: readonly RegistryImage[],
@@ -73,7 +73,7 @@ export function fetchImage(
   return isRepository ? seldom().notFound(reference) : seldom().unknown(reference, nameserver)
 }
 
-/** What the image settings make of a pull. Undefined if the registries decide. */
+/** Applies the image settings to a pull. Returns undefined if the registries decide. */
 export function fetchConfigured(
   reference: ImageReference,
   { mirror, imageSettings }: { readonly mirror: readonly RegistryImage[]; readonly imageSettings?: ImageSettings },

@@ -1,13 +1,13 @@
 /**
- * Which releases of Kubernetes there are, and what kubeadm puts beside each: one may have any of them installed here.
+ * The Kubernetes releases that can be installed, and the etcd, CoreDNS and pause versions that kubeadm pairs with each.
  *
  * Upstream: https://dl.k8s.io/release/stable.txt, cmd/kubeadm/app/constants
- * Left out: what earlier releases did otherwise: a cluster of any of them says its version, and behaves as the latest does.
+ * Left out: behavior of earlier releases. A cluster reports its version but behaves like the latest.
  */
 export const LATEST = 'v1.36.3'
 
 interface Series {
-  /** The number of its last release. */
+  /** The latest patch number. */
   readonly last: number
   readonly etcd: string
   readonly coredns: string
@@ -20,15 +20,15 @@ const SERIES: Readonly<Record<string, Series>> = {
   '1.36': { last: 3, etcd: '3.6.8', coredns: 'v1.14.2', pause: '3.10.2' },
 }
 
-/** `1.36` of `v1.36.3` */
+/** The minor version: `1.36` for `v1.36.3`. */
 export const seriesOf = (version: string): string => /^v?(\d+\.\d+)\./.exec(version)?.[1] ?? ''
 
-/** What goes with a release; with one that is not known, what goes with the latest. */
+/** The component versions for a release, falling back to those of the latest. */
 export const besideOf = (version: string): Series => SERIES[seriesOf(version)] ?? SERIES[seriesOf(LATEST)]!
 
 export const isSeries = (series: string): boolean => Object.hasOwn(SERIES, series)
 
-/** The newest first. */
+/** The releases of a minor version, newest first. */
 export const releasesIn = (series: string): readonly string[] =>
   Array.from({ length: SERIES[series]!.last + 1 }, (_, at) => `v${series}.${SERIES[series]!.last - at}`)
 
@@ -40,7 +40,7 @@ export const minorOf = (version: string): number => Number(seriesOf(version).spl
 
 const numbersOf = (version: string): readonly number[] => version.replace(/^v/, '').split(/[.-]/).map(Number)
 
-/** Below 0 when the first is older. */
+/** Negative if the first version is older. */
 export function compareVersions(one: string, other: string): number {
   const [left, right] = [numbersOf(one), numbersOf(other)]
   const at = [0, 1, 2].find((index) => left[index] !== right[index])

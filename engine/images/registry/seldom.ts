@@ -1,4 +1,4 @@
-/** What registries hold beside nginx and the cluster's own images, and what they say when they have nothing. */
+/** Exports the images beyond the core set, pull errors and image resolution. */
 export { publicImages } from './public-images.ts'
 export { notFound, refusal, unknown } from './refused-image.ts'
 export { resolveImage } from './resolve-image.ts'

@@ -1,4 +1,4 @@
-/** How the clients of databases reach a server. */
+/** Shared code for SQL clients: sending statements to a server and parsing options. */
 import type { ProgramHost, ProgramOutput } from '../program.ts'
 import type { Result } from './database.ts'
 
@@ -12,7 +12,7 @@ export interface Caller {
 
 export interface Conversation {
   readonly caller: Caller
-  /** Lines of a statement that is not complete yet. */
+  /** The buffered lines of an incomplete statement. */
   readonly pending: string
 }
 
@@ -29,7 +29,7 @@ export function askDatabase(caller: Caller, sql: string, host: ProgramHost): Ans
   return answer.code === 403 ? { denied: true } : (JSON.parse(answer.body) as Result)
 }
 
-/** Several statements, each for itself, until one fails. Each gives its answer and what is said of it. */
+/** Runs statements in order and stops at the first error. */
 export function inTurn(
   caller: Caller,
   statements: readonly string[],
@@ -45,7 +45,7 @@ export function inTurn(
   return [now, { stdout }]
 }
 
-/** Options by their letters and long names: `-uroot`, `-u root`, `--user=root`; what is none of them comes by itself. */
+/** Parses short and long options (`-uroot`, `-u root`, `--user=root`) and returns the operands separately. */
 export function optionsIn(
   argv: readonly string[],
   withValue: Readonly<Record<string, string>>,

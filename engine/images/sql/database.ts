@@ -1,4 +1,7 @@
-/** Tables with rows of texts, and what statements do to them. Each product has words of its own for what comes of it. */
+/**
+ * A minimal SQL engine: tables of string values and statement execution. Each client formats results and errors in its
+ * product's style.
+ */
 import type { Condition, Statement, Value } from './statement.ts'
 
 export interface Table {
@@ -50,7 +53,7 @@ const HOLDS: Readonly<Record<string, (value: Value, wanted: Value) => boolean>> 
 const isMeant = ({ columns }: Table, row: readonly Value[], where: readonly Condition[]): boolean =>
   where.every(({ column, sign, value }) => HOLDS[sign]!(row[columns.indexOf(column)]!, value))
 
-/** The first column that a statement names and the table does not have. */
+/** Returns the first column that the statement references and the table lacks. */
 function unknownColumn(table: Table, statement: Statement): string | undefined {
   const named: readonly string[] = [
     ...('columns' in statement ? statement.columns : []),
@@ -74,7 +77,7 @@ function selected(table: Table, { columns, where, orderBy, limit }: On<'select'>
   return { columns: shown, rows: sorted.slice(0, limit).map((row) => places.map((place) => row[place]!)) }
 }
 
-/** What becomes of a table that is there. */
+/** Executes a statement on an existing table. */
 function changed(table: Table, statement: Statement): readonly [Table, Result] {
   const missing = unknownColumn(table, statement)
   if (missing !== undefined) return [table, { problem: { what: 'unknown column', name: missing } }]
@@ -142,7 +145,7 @@ const listed = (title: string, names: readonly string[]): Result => ({
   rows: names.toSorted().map((name) => [name]),
 })
 
-/** What a statement does, for somebody who uses this database. */
+/** Executes a statement with `currentDatabase` selected. */
 export function carryOut(databases: Databases, used: string, statement: Statement | undefined): Done {
   if (!statement) return [databases, { problem: { what: 'not understood' } }]
   if (statement.does === 'show databases') return [databases, listed('Database', Object.keys(databases))]

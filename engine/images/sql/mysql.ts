@@ -1,8 +1,8 @@
 /**
- * The client `mysql`.
+ * The `mysql` command-line client.
  *
  * Upstream: MySQL 8.4
- * Left out: all options but those that say where, who and what; how long a statement took.
+ * Left out: options other than host, port, user, password, database and `--execute`; statement timing.
  */
 import { conversing } from '../conversation.ts'
 import { environmentOf, type ProgramHost, type ProgramOutput } from '../program.ts'
@@ -11,7 +11,7 @@ import type { Problem } from './database.ts'
 
 const LETTERS = { u: 'user', h: 'host', P: 'port', D: 'database', e: 'execute' }
 
-/** `-p` alone asks for a password, which nobody could type unseen here; none is taken. */
+/** A bare `-p` would prompt for a password. Hidden input is not supported, so it is ignored. */
 function callerOf(host: ProgramHost): Caller & { readonly execute?: string } {
   const secret = host.argv.find((word) => /^-p./.test(word))?.slice(2)
   const { given, rest } = optionsIn(
@@ -44,10 +44,10 @@ const WORDS: Readonly<Record<Problem['what'], (name: string, database: string) =
 
 const rowsOf = (count: number): string => `${count} ${count === 1 ? 'row' : 'rows'}`
 
-/** Columns that can only hold numbers, which stand at the right. Of others the type is not known. */
+/** Columns known to be numeric, which are right-aligned. Other column types are not tracked. */
 const NUMBERS = /^(@@server_id|count\()/i
 
-/** In a frame, for people. */
+/** Formats rows as a table with borders. */
 function framed(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   if (rows.length === 0) return ''
   const widths = columns.map((name, at) => Math.max(name.length, ...rows.map((row) => row[at]!.length)))
@@ -76,7 +76,10 @@ const DONE: Readonly<Record<string, (count: number) => string>> = {
   update: (count) => `Rows matched: ${count}  Changed: ${count}  Warnings: 0\n`,
 }
 
-/** A person reads frames and is told how much it was; a script wants neither. */
+/**
+ * The output format: tables with row counts in an interactive session, tables only with `-e` on a TTY, and
+ * tab-separated values otherwise.
+ */
 type Manner = 'conversation' | 'frames' | 'plain'
 
 const counted = (count: number): string => `${count > 0 ? `${rowsOf(count)} in set` : 'Empty set'} (0.00 sec)\n\n`
@@ -137,7 +140,7 @@ export const mysql = conversing<Conversation>({
     if (LEAVING.test(sql)) return [rest, { ...(host.isAtTerminal && { stdout: 'Bye\n' }), exit: 0 }]
     if (!COMPLETE.test(sql)) return [{ caller, pending: sql }, {}]
     const [now, output] = obey(caller, sql, host, host.isAtTerminal ? 'conversation' : 'plain')
-    // Somebody at the terminal may go on after a mistake; a script may not.
+    // An interactive session continues after an error; a script exits.
     const isOver = output.stderr !== undefined && !host.isAtTerminal
     return [{ caller: now, pending: '' }, isOver ? { ...output, exit: 1 } : output]
   },

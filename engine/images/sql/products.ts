@@ -1,4 +1,7 @@
-/** MySQL, which MariaDB also is here, and PostgreSQL: where they keep their data, and what their images want to be told. */
+/**
+ * Settings of the MySQL (also used for MariaDB) and PostgreSQL images: ports, data directories and required environment
+ * variables.
+ */
 import type { Product } from './server.ts'
 
 export const MYSQL: Product = {

@@ -1,8 +1,8 @@
 /**
- * The client `psql`.
+ * The `psql` command-line client.
  *
  * Upstream: PostgreSQL 17
- * Left out: all options but those that say where, who and what; of its own commands all but \q, \c, \l and \dt.
+ * Left out: options other than host, port, user, database and `--command`; meta-commands other than \q, \c, \l and \dt.
  */
 import { conversing } from '../conversation.ts'
 import { environmentOf, type ProgramHost, type ProgramOutput } from '../program.ts'
@@ -19,7 +19,7 @@ function callerOf(host: ProgramHost): Caller & { readonly command?: string } {
     server: given.host ?? from('PGHOST') ?? LOCAL,
     port: Number(given.port ?? from('PGPORT') ?? 5432),
     user,
-    // Whoever is on the machine itself needs no password.
+    // Local connections need no password.
     password: from('PGPASSWORD') ?? (given.host ? '' : (from('POSTGRES_PASSWORD') ?? '')),
     database: given.dbname ?? rest[0] ?? from('PGDATABASE') ?? user,
     ...(given.command !== undefined && { command: given.command }),
@@ -64,7 +64,7 @@ const DONE: Readonly<Record<string, (count: number) => string>> = {
 
 const LOCAL = '127.0.0.1'
 
-/** Whoever names no server speaks to the one beside it through a file. */
+/** Without a host, psql connects through the Unix socket. */
 function failure({ server, port }: Caller, why: string): ProgramOutput {
   const place = server === LOCAL ? 'on socket "/var/run/postgresql/.s.PGSQL.5432"' : `at "${server}", port ${port}`
   return { stderr: `psql: error: connection to server ${place} failed: ${why}\n`, exit: 2 }
@@ -95,7 +95,7 @@ function told(answer: Answer, caller: Caller): ProgramOutput {
 
 type Rows = Extract<Result, { readonly columns: readonly string[] }>
 
-/** Its own commands: as statements, and how it shows what comes back. */
+/** Meta-commands, each with its SQL equivalent and an optional formatter. */
 const BACKSLASHES: readonly (readonly [pattern: RegExp, sql: string, show?: (rows: Rows, caller: Caller) => string])[] =
   [
     [/^\\c(?:onnect)? +(\S+)$/, 'use $1'],
@@ -128,7 +128,7 @@ function titled(title: string, columns: readonly string[], rows: Rows['rows']): 
   return `${centred(title, text.indexOf('\n')).trimEnd()}\n${text}`
 }
 
-/** PostgreSQL calls columns without a name otherwise. */
+/** Applies PostgreSQL's names for unnamed columns. */
 const renamed = (answer: Answer): Answer =>
   'columns' in answer
     ? {

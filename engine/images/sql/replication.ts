@@ -1,22 +1,22 @@
 /**
- * How a MySQL server follows another one: it has what that one has, and takes no changes of its own where its configuration says so.
+ * MySQL replication. A replica copies its source's data and rejects writes if it is configured with `super-read-only`.
  *
  * Upstream: MySQL 5.7
- * Left out: that a replica is late; positions in the source's log; filters.
+ * Left out: replication lag, binary log positions, replication filters.
  */
 import { timestamp } from '../../std/time.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
 import type { Databases } from './database.ts'
 
 export interface Following {
-  /** Whom it was told to follow. */
+  /** The source host from CHANGE MASTER TO. */
   readonly source?: string
   readonly isFollowing?: boolean
 }
 
 const CONFIGURATIONS = '/etc/mysql/conf.d'
 
-/** What stands in the server's files, by name: `{ 'server-id': '100', 'super-read-only': '' }`. */
+/** Reads the server's option files: `{ 'server-id': '100', 'super-read-only': '' }`. */
 export function settingsIn(host: ProgramHost): Readonly<Record<string, string>> {
   const names = host.files().list(CONFIGURATIONS)
   const texts = Array.isArray(names) ? names.map((name) => host.files().read(`${CONFIGURATIONS}/${name}`)) : []
@@ -28,7 +28,7 @@ export function settingsIn(host: ProgramHost): Readonly<Record<string, string>> 
   return Object.fromEntries(pairs)
 }
 
-/** `@@server_id`, `NOW()`; undefined for what nobody knows. */
+/** Evaluates a system variable such as `@@server_id`, or `NOW()`. Returns undefined for unknown names. */
 export function variableOf(name: string, host: ProgramHost): string | undefined {
   const wanted = name.toLowerCase().replace(/^@@(?:global\.|session\.)?/, '')
   if (wanted === 'now()') return timestamp(host.now()).slice(0, 19).replace('T', ' ')
@@ -41,7 +41,7 @@ export function variableOf(name: string, host: ProgramHost): string | undefined 
 const TOLD_WHOM = /^\s*change\s+(?:master|replication\s+source)\s+to\b.*?\b(?:master|source)_host\s*=\s*'([^']*)'/is
 const BEGINS = /^\s*(start|stop)\s+(?:slave|replica)\s*$/i
 
-/** What a statement says about following; undefined when it is about something else. */
+/** Parses a replication statement. Returns undefined for other statements. */
 export function orderIn(sql: string): Following | undefined {
   const [, source] = TOLD_WHOM.exec(sql) ?? []
   if (source !== undefined) return { source }
@@ -49,10 +49,10 @@ export function orderIn(sql: string): Following | undefined {
   return verb === undefined ? undefined : { isFollowing: verb.toLowerCase() === 'start' }
 }
 
-/** Asks for everything. */
+/** The query parameter that requests a full dump. */
 export const ALL = 'all'
 
-/** What the source has, as long as it can be reached; undefined when there is nothing new. */
+/** Fetches the source's data. Returns undefined if replication is stopped or the source is unreachable. */
 export function caughtUp({ source, isFollowing }: Following, host: ProgramHost): Databases | undefined {
   if (!source || !isFollowing) return undefined
   const local = `${source}:3306`

@@ -1,8 +1,8 @@
 /**
- * A database that keeps its tables in a file of its data directory, so what is in it lives as long as the volume below. Clients of this engine
- * reach it by a protocol of our own making.
+ * A SQL server that stores its tables in a file in its data directory, so the data lives as long as the underlying
+ * volume. Clients use a simplified protocol on top of HTTP.
  *
- * Left out: accounts other than the first, replicas of PostgreSQL, the real protocols.
+ * Left out: multiple accounts, PostgreSQL replication, the real wire protocols.
  */
 
 import { queryOf } from '../../std/http.ts'
@@ -18,10 +18,10 @@ export interface Product {
   readonly isMysql: boolean
   readonly directory: string
   readonly ready: string
-  /** Who may enter is settled when it first starts, by one of these variables. */
+  /** The first start requires one of these environment variables to configure authentication. */
   readonly needs: readonly string[]
   readonly complains: string
-  /** The variables that name the first database, its owner and his password. */
+  /** The environment variables for the initial database, its owner and the password. */
   readonly names: { readonly database: string; readonly user: string; readonly password: string }
   readonly databases: readonly string[]
   readonly owner: string
@@ -30,11 +30,11 @@ export interface Product {
 interface Kept extends Following {
   readonly databases: Databases
   readonly owner: string
-  /** Empty: everybody may enter. */
+  /** An empty password accepts any password. */
   readonly password: string
 }
 
-/** `PGDATA` says where, for those who mount a disk that is not empty. */
+/** `PGDATA` overrides the directory, which is needed when the mounted volume is not empty. */
 const directoryOf = ({ directory }: Product, host: ProgramHost): string => environmentOf(host, 'PGDATA') ?? directory
 
 const fileOf = (product: Product, host: ProgramHost): string => `${directoryOf(product, host)}/kubefold.json`
@@ -46,7 +46,7 @@ function keep(product: Product, kept: Kept, host: ProgramHost): void {
   host.files().write(fileOf(product, host), JSON.stringify(kept))
 }
 
-/** What an earlier one has left, or a new beginning; undefined when nobody says who may enter. */
+/** Loads existing data or initializes a new data directory. Returns undefined if authentication is not configured. */
 function begun(product: Product, host: ProgramHost): Kept | undefined {
   const known = host.files().read(fileOf(product, host))
   if (!isProblem(known)) return JSON.parse(known) as Kept
@@ -70,7 +70,7 @@ function begin(product: Product, host: ProgramHost): readonly [Kept | null, Prog
 
 const READ_ONLY: Result = { problem: { what: 'read only' } }
 
-/** What a statement does, and what is kept then. */
+/** Executes a statement and returns the new state. */
 function carriedOut(
   product: Product,
   kept: Kept,

@@ -1,5 +1,5 @@
 /**
- * What one says to a database to see whether it keeps things: tables are made, filled, read and dropped.
+ * A parser for basic SQL: enough to create, fill, query and drop tables in order to test persistence.
  *
  * Left out: joins, keys, types, functions, transactions, accounts.
  */
@@ -50,10 +50,10 @@ export type Statement =
     }
   | { readonly does: 'delete'; readonly name: string; readonly where: readonly Condition[] }
 
-/** Thrown inside this file only, by a reader that does not find what must follow. */
+/** Thrown on a syntax error and caught in this file. */
 const LOST = { isLost: true } as const
 
-/** What a variable stands for; undefined when there is none of that name. */
+/** Resolves a variable; undefined if it does not exist. */
 export type Variables = (name: string) => Value | undefined
 
 interface Reader {
@@ -68,7 +68,7 @@ const next = (reader: Reader): Token => {
   return token
 }
 
-/** Takes these words if they follow. */
+/** Consumes the given keywords if they come next. */
 function takes(reader: Reader, words: string): boolean {
   const wanted = words.split(' ')
   const follows = wanted.every((word, i) => {
@@ -89,7 +89,7 @@ function nameIn(reader: Reader): string {
   return token.text
 }
 
-/** `orders`, or `shop.orders` in another database than the one in use. */
+/** Parses `orders` or the qualified `shop.orders`. */
 function tableIn(reader: Reader): string {
   const name = nameIn(reader)
   return takes(reader, '.') ? `${name}.${nameIn(reader)}` : name
@@ -116,7 +116,7 @@ function inParentheses<Item>(reader: Reader, item: (reader: Reader) => Item): re
   return items
 }
 
-/** A column's name; its type and what else is said of it is passed over. */
+/** Parses a column definition and returns its name. The type and constraints are skipped. */
 function columnIn(reader: Reader): string {
   const name = nameIn(reader)
   for (let depth = 0; ; reader.at++) {
@@ -206,7 +206,7 @@ const FORMS: readonly (readonly [words: string, read: (reader: Reader) => Statem
   ['delete from', (reader) => ({ does: 'delete', name: tableIn(reader), where: whereIn(reader) })],
 ]
 
-/** Undefined for what is not understood. */
+/** Returns undefined for invalid or unsupported SQL. */
 export function readStatement(
   sql: string,
   isMysql: boolean,

@@ -1,4 +1,4 @@
-/** Words of SQL, with quotes taken off: what was quoted is told apart, because only the rest can be a keyword. */
+/** The SQL tokenizer. Quoted names and strings get their own token types, because they cannot be keywords. */
 
 export interface Token {
   readonly is: 'word' | 'name' | 'text' | 'number' | 'sign' | 'variable'
@@ -8,7 +8,7 @@ export interface Token {
 const PIECES =
   /\s+|--.*|(@@[\w.]+|\bnow\(\))|'((?:[^']|'')*)'|"([^"]*)"|`([^`]*)`|(-?\d+(?:\.\d+)?)|([A-Za-z_]\w*)|(<=|>=|<>|!=|[(),;=<>*.])/iy
 
-/** Undefined where a character means nothing; `"…"` is a text for MySQL, and a name for everybody else. */
+/** Returns undefined on an invalid character. `"…"` is a string in MySQL and an identifier elsewhere. */
 export function tokensOf(sql: string, isMysql: boolean): readonly Token[] | undefined {
   const tokens: Token[] = []
   PIECES.lastIndex = 0

@@ -1,9 +1,9 @@
 /**
- * The tools with which a replica of MySQL gets its first data: `xtrabackup` reads it where it lies, `ncat` brings it to another Pod, `xbstream`
- * unpacks it there.
+ * The tools that clone data to a new MySQL replica: `xtrabackup` takes the backup, `ncat` transfers it between Pods and
+ * `xbstream` extracts it.
  *
- * Upstream: the image gcr.io/google-samples/xtrabackup, of the tutorial about replicated stateful applications
- * Left out: all but what that tutorial does.
+ * Upstream: gcr.io/google-samples/xtrabackup, from the tutorial "Run a Replicated Stateful Application"
+ * Left out: everything that the tutorial does not use.
  */
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { isProblem } from '../file-tree.ts'
@@ -15,7 +15,7 @@ const DATA = '/var/lib/mysql'
 const FILE = 'kubefold.json'
 const LOG = ['mysql-0-bin.000003', '154'] as const
 
-/** What has been read where the server keeps it. */
+/** Reads the server's data file. */
 const backupOf = (host: ProgramHost): string | undefined => {
   const text = host.files().read(`${DATA}/${FILE}`)
   return isProblem(text) ? undefined : text
@@ -43,7 +43,7 @@ function fetched(host: ProgramHost): ProgramOutput {
   return { stderr: `Ncat: ${why}\n`, exit: answer.error === 'no-such-host' ? 2 : 1 }
 }
 
-/** `ncat --listen PORT -c COMMAND` gives everybody who comes a backup; `ncat --recv-only HOST PORT` fetches one. */
+/** `ncat --listen PORT -c COMMAND` sends a backup to every client; `ncat --recv-only HOST PORT` receives one. */
 export const ncat: Program<null> = {
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
@@ -53,7 +53,7 @@ export const ncat: Program<null> = {
   },
 }
 
-/** Data of a replica says whom that one follows; that of the first server, where its log is. */
+/** A backup of a replica yields xtrabackup_slave_info; a backup of the primary yields xtrabackup_binlog_info. */
 function unpack(text: string, host: ProgramHost): ProgramOutput {
   const directory = host.argv[host.argv.indexOf('-C') + 1] ?? host.workingDirectory
   if (text.trim() === '') return { stderr: 'xbstream: nothing to extract\n', exit: 1 }

@@ -1,5 +1,5 @@
 /**
- * What policies and webhooks of admission look at: rules over resources, by default of every scope and everywhere.
+ * Defaults for the match rules of admission policies and webhooks: all scopes, namespaces and objects.
  *
  * Upstream: pkg/apis/admissionregistration/v1/defaults.go
  */
@@ -23,6 +23,6 @@ export const matchResources: Fill<MatchResources> = filling<MatchResources>(EVER
 
 const withoutMetadata = ({ metadata: _, ...rest }: KubeObject): object => rest
 
-/** These kinds have hardly anything but what is wanted. */
+/** For kinds without a `spec`, any change outside metadata counts. */
 export const contentChanged = (object: KubeObject, old: KubeObject): boolean =>
   !equalJson(withoutMetadata(object), withoutMetadata(old))

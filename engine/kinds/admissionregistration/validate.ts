@@ -1,5 +1,5 @@
 /**
- * What webhooks and policies of admission may say.
+ * Validation of admission webhook configurations, admission policies and their bindings.
  *
  * Upstream: pkg/apis/admissionregistration/validation/validation.go
  */
@@ -53,13 +53,13 @@ import { reviewVersions, webhookClient } from '../../api/validate/webhook-client
 import { isProblem, parseJsonPath } from '../../lang/jsonpath/jsonpath.ts'
 import { byteLength } from '../../std/byte-length.ts'
 
-/** A star says everything, so it stands alone. */
+/** The wildcard `*` must be the only entry. */
 const starAlone = (what: string): Check<readonly string[]> =>
   must((list) => list.length < 2 || !list.includes('*'), `if '*' is present, must not specify other ${what}`)
 
 const notEmpty: Check<string> = (text, path) => (text === '' ? [required(path)] : FINE)
 
-/** `pods/log` says nothing new after `pods/*` or `*\/log`. */
+/** `pods/log` is redundant after `pods/*` or `*\/log`. */
 const subresource = (list: readonly string[], index: number, path: string): readonly Problem[] => {
   const name = list[index]!
   if (!name.includes('/')) return notEmpty(name, path)
@@ -76,7 +76,7 @@ const resources: Check<readonly string[]> = (list, path) => {
   return [
     ...list.flatMap((_name, index) => subresource(list, index, `${path}[${index}]`)),
     ...(list.length > 1 && list.includes('*/*') ? [invalid(path, list, everything)] : FINE),
-    // Upstream remembers only the last of them.
+    // Upstream checks only the last resource without a subresource.
     ...(whole.includes('*') && whole.at(-1) !== '*' ? [invalid(path, list, allWhole)] : FINE),
   ]
 }
@@ -92,7 +92,7 @@ const rule = all<RuleWithOperations>(
 const POLICIES = oneOf('Equivalent', 'Exact')
 const FAILURES = oneOf('Fail', 'Ignore')
 
-/** Each name once, and none that a path could not hold. */
+/** Names must be unique and valid path segments. */
 const resourceNames: Check<readonly string[]> = (list, path) =>
   list.flatMap((name, index) => {
     const at = `${path}[${index}]`
@@ -109,7 +109,7 @@ const matching = all<MatchResources>(
   at('excludeResourceRules', each(namedRule)),
 )
 
-/** What is wrong with expressions, by their place. */
+/** CEL compile errors, by field path. */
 type Said = ReadonlyMap<string, Problem>
 
 type Read = { readonly path: string; readonly problem: Problem | undefined }
@@ -232,7 +232,7 @@ const constraints =
     ]
   }
 
-/** `more`: what else is asked of the requests that it looks at. */
+/** `more` is an additional check of `matchConstraints`. */
 const common = (said: Said, more: Check<MatchResources> = () => FINE): Check<PolicySpec> =>
   all<PolicySpec>(
     at('failurePolicy', FAILURES),
@@ -242,7 +242,7 @@ const common = (said: Said, more: Check<MatchResources> = () => FINE): Check<Pol
     at('variables', each(variable(said))),
   )
 
-/** What is being deleted cannot be changed any more. */
+/** Mutating policies cannot match DELETE. */
 const changing: Check<MatchResources> = ({ resourceRules }, path) =>
   itemsOf(resourceRules).flatMap(({ operations }) =>
     itemsOf(operations).flatMap((operation) =>
@@ -278,7 +278,7 @@ const annotationValue =
       : readable(said)(text, path)
   }
 
-/** Their keys are completed by the name of the policy. */
+/** The key is validated with the policy's name as its prefix. */
 const annotation =
   (policy: string, said: Said): Check<AuditAnnotation> =>
   ({ key = '', valueExpression = '' }, path) => [
@@ -345,7 +345,7 @@ const observed = all<ValidatingAdmissionPolicyStatus>(
   at('conditions', observedConditions),
 )
 
-/** Through the door of its status a policy says only what was observed of it. */
+/** An update of the status subresource validates only the status. */
 export const validateValidatingPolicyUpdate = (
   policy: ValidatingAdmissionPolicy,
   _old: ValidatingAdmissionPolicy,
@@ -355,7 +355,7 @@ export const validateValidatingPolicyUpdate = (
 
 const FORMS = { ApplyConfiguration: 'applyConfiguration', JSONPatch: 'jsonPatch' } as const
 
-/** What a type of patch is made of, and nothing of the other. */
+/** Requires the field that matches `patchType` and forbids the other. */
 const change =
   (said: Said): Check<Mutation> =>
   (mutation, path) =>

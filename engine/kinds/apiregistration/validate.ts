@@ -1,4 +1,8 @@
-/** What an APIService may say. Upstream: staging/src/k8s.io/kube-aggregator/pkg/apis/apiregistration/validation */
+/**
+ * Validation of APIServices.
+ *
+ * Upstream: staging/src/k8s.io/kube-aggregator/pkg/apis/apiregistration/validation
+ */
 import { pathSegment } from '../../api/path-segment.ts'
 import type { Problem } from '../../api/problem.ts'
 import type { APIService, APIServiceSpec, ServiceReference } from '../../api/types.generated.ts'
@@ -53,7 +57,7 @@ export function validateAPIService(object: APIService): readonly Problem[] {
   return [...names, ...spec(said, 'spec')]
 }
 
-/** Of what was observed only whether each condition holds is looked at. */
+/** Only the `status` value of each condition is validated. */
 export const validateAPIServiceStatus = ({ status }: APIService): readonly Problem[] =>
   itemsOf(status?.conditions).flatMap((condition, index) =>
     oneOf('True', 'False', 'Unknown')(condition.status ?? '', `status.conditions[${index}].status`),

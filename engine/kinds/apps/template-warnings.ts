@@ -1,4 +1,4 @@
-/** What there is to say about a workload's template, with every change of what is wanted. */
+/** API warnings for a workload's Pod template, returned on create and whenever the generation changes. */
 import type { KubeObject } from '../../api/object.ts'
 import type { PodTemplateSpec } from '../../api/types.generated.ts'
 import { hostnameWarnings, podTemplateWarnings } from '../core/pod/warnings.ts'
@@ -11,7 +11,7 @@ export const isWantedAnew = ({ metadata }: KubeObject, old: KubeObject | undefin
 export const templateWarnings = (object: Workload, old: Workload | undefined): readonly string[] =>
   isWantedAnew(object, old) || !old ? podTemplateWarnings(object.spec?.template, 'spec.template') : []
 
-/** Its Pods are called after it, and so are their hosts. */
+/** The workload's name becomes part of its Pods' names and host names. */
 export const namingWarnings = (workload: KubeObject, old: KubeObject | undefined): readonly string[] =>
   old ? [] : hostnameWarnings(workload, 'Pod names and hostnames')
 

@@ -1,8 +1,8 @@
-/** Counts of a workload's Pods that cannot be more than others. */
+/** Validation of the replica counts in a workload's status. */
 import { type Check, FINE } from '../../api/validate/check.ts'
 import { invalid } from '../../api/validate/problems.ts'
 
-/** `less` is no more than `more`. */
+/** Requires `field` to be at most `limitField`. */
 export const notAbove =
   <T>(less: keyof T & string, more: keyof T & string, called: string = `status.${more}`): Check<T> =>
   (status, path) => {

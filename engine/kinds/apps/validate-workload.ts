@@ -1,5 +1,6 @@
 /**
- * What all workloads share: a selector that finds the Pods of its own template, and a template whose Pods are restarted for ever.
+ * Validation shared by workloads: the selector must match the Pod template, and the template must have `restartPolicy:
+ * Always`.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForReplicaSet)
  */
@@ -40,7 +41,6 @@ export const workloadSelector = (kind: string): Check<Workload> => {
 
 const TEMPLATE: PodTemplateSpec = {}
 
-/** Whether a selector can be used at all. */
 const isSelector = (selector: LabelSelector): boolean => labelSelector(selector, '').length === 0
 
 function lost({ selector, template = TEMPLATE }: Workload, path: string): readonly Problem[] {
@@ -49,7 +49,7 @@ function lost({ selector, template = TEMPLATE }: Workload, path: string): readon
   return [unselected(`${path}.template`, labels)]
 }
 
-/** A template whose Pods never end. `owner` is what keeps them, and is named when a deadline is set. */
+/** Validates a template for long-running Pods. `owner` is the kind that error messages name. */
 export const alwaysRunning =
   (owner: string): Check<PodTemplateSpec> =>
   (template, path) => {
@@ -65,7 +65,7 @@ export const alwaysRunning =
 
 const NOTHING: Check<Workload> = () => FINE
 
-/** A template that its selector finds; `between` comes before a look at the template itself. */
+/** Validates that the selector matches the template, then runs `between`, then validates the template. */
 export const templateOf = (owner: string, between: Check<Workload> = NOTHING): Check<Workload> => {
   const running = alwaysRunning(owner)
   return (workload, path) => [
@@ -75,7 +75,7 @@ export const templateOf = (owner: string, between: Check<Workload> = NOTHING): C
   ]
 }
 
-/** The same, but nobody looks at the template when the selector cannot be used; `said` is what is said then. */
+/** Like `templateOf`, but reports only `detail` if the selector is invalid. */
 export const workloadTemplate = (owner: string, said = 'invalid label selector'): Check<Workload> => {
   const template = templateOf(owner)
   return (workload, path) => {

@@ -1,5 +1,5 @@
 /**
- * Reads a request for a certificate: for whom it is to be, and under which names.
+ * Parses the subject and subject alternative names of a certificate signing request.
  *
  * Upstream: pkg/apis/certificates/helpers.go, crypto/x509
  */
@@ -7,7 +7,7 @@ import { decodeBase64, textOfBase64, textOfUtf8 } from '../../std/base64.ts'
 import { type DerValue, derValues } from '../../std/der.ts'
 
 export interface RequestedCertificate {
-  /** Of each attribute all that is said: `{ commonName: ['mia'], organization: ['dev'] }`. */
+  /** All values of each attribute: `{ commonName: ['mia'], organization: ['dev'] }`. */
   readonly subject: Readonly<Record<string, readonly string[]>>
   readonly dnsNames: readonly string[]
   readonly emails: readonly string[]
@@ -15,7 +15,7 @@ export interface RequestedCertificate {
   readonly addresses: readonly string[]
 }
 
-/** Attributes of a subject, by the last byte of their identifier below 2.5.4. */
+/** Subject attributes, by the last arc of their OID under 2.5.4. */
 const ATTRIBUTES: Readonly<Record<number, string>> = {
   3: 'commonName',
   5: 'serialNumber',
@@ -42,7 +42,7 @@ function subjectOf(names: DerValue | undefined): RequestedCertificate['subject']
 /** 2.5.29.17 */
 const OTHER_NAMES = '85,29,17'
 
-/** Extensions lie in an attribute, each as an identifier and bytes that hold its value. */
+/** Extensions are nested in an attribute, each as an OID and an encoded value. */
 function otherNames(attributes: DerValue | undefined): readonly DerValue[] {
   const extensions = inside(attributes).flatMap((attribute) => inside(inside(attribute)[1]).flatMap(inside))
   const names = extensions.map(inside).find(([identifier]) => identifier?.bytes.join() === OTHER_NAMES)
@@ -54,7 +54,7 @@ const BODY = /-----BEGIN CERTIFICATE REQUEST-----([^-]*)-----END/
 /** `-----` in base64. */
 const DASHES = 'LS0tLS'
 
-/** `text` is the request as the API has it: PEM in base64. One that cannot be read asks for nothing. */
+/** `text` is base64-encoded PEM, as in `spec.request`. A malformed request gives empty fields. */
 export function readRequest(text: string): RequestedCertificate {
   const pem = text.startsWith(DASHES) ? textOfBase64(text) : ''
   const body = BODY.exec(pem)?.[1]?.replaceAll(/\s/g, '') ?? ''

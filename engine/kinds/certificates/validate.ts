@@ -1,8 +1,8 @@
 /**
- * What a request for a certificate may say.
+ * Validation of CertificateSigningRequests.
  *
  * Upstream: pkg/apis/certificates/validation/validation.go
- * Left out: reading the request itself, beyond its first line.
+ * Left out: validating `spec.request` beyond its PEM header.
  */
 import type { Problem } from '../../api/problem.ts'
 import type { CertificateSigningRequest, CertificateSigningRequestSpec } from '../../api/types.generated.ts'
@@ -37,7 +37,7 @@ const USAGES = [
   'timestamping',
 ]
 
-/** `-----BEGIN CERTIFICATE REQUEST-----`, as the first letters of it read in base64. */
+/** The base64 prefix of `-----BEGIN CERTIFICATE REQUEST-----`. */
 const BEGINNING = 'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0t'
 
 const request: Check<CertificateSigningRequestSpec> = ({ request: text }, path) =>
@@ -86,7 +86,7 @@ const spec = all<CertificateSigningRequestSpec>(
 
 type Condition = NonNullable<NonNullable<CertificateSigningRequest['status']>['conditions']>[number]
 
-/** Decisions and failures are facts; they cannot be half true. */
+/** These conditions can only have status True. */
 const FACTS = ['Approved', 'Denied', 'Failed']
 
 const condition: Check<Condition> = ({ type = '', status = '' }, path) => {
@@ -110,7 +110,7 @@ function conditions(list: readonly Condition[], path: string): readonly Problem[
   ]
 }
 
-/** What was decided stays decided. */
+/** Approved, Denied and Failed conditions cannot be removed. */
 function takenBack(now: readonly Condition[], before: readonly Condition[]): readonly Problem[] {
   const types = now.map(({ type }) => type)
   return before

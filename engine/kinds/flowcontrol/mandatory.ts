@@ -1,5 +1,5 @@
 /**
- * Levels and schemas without which no server could go on: what they say is fixed.
+ * The mandatory priority levels and FlowSchemas of API Priority and Fairness, whose specs are fixed.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap/default.go
  */

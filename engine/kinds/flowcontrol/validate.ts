@@ -1,5 +1,5 @@
 /**
- * Which requests flow together, and how many may be served at a time.
+ * Validation of FlowSchemas and PriorityLevelConfigurations (API Priority and Fairness).
  *
  * Upstream: pkg/apis/flowcontrol/validation/validation.go
  */
@@ -24,11 +24,9 @@ import { internalForm } from '../../api/validate/internal-form.ts'
 import { duplicate, forbidden, invalid, notSupported, required } from '../../api/validate/problems.ts'
 import { FIXED_LEVELS, FIXED_SCHEMAS } from './mandatory.ts'
 
-// ---- schemas ----
-
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch']
 
-/** A list in which a star stands alone. `missing`: what is said of an empty one. */
+/** Validates a list in which `*` must be the only entry. `missing` is the error for an empty list. */
 const starred =
   (missing: string, others: string, rest: Check<readonly string[]> = () => FINE) =>
   (list: readonly string[] | null | undefined, path: string): readonly Problem[] => {
@@ -88,7 +86,7 @@ const resourceRule: Check<ResourcePolicyRule> = (rule, path) => [
   ...namespaces(rule.namespaces, `${path}.namespaces`),
 ]
 
-/** The field that goes with each kind of subject. */
+/** The field for each subject kind. */
 const SUBJECTS = { Group: 'group', ServiceAccount: 'serviceAccount', User: 'user' } as const
 
 const named = need<{ readonly name: string }, 'name'>('name')
@@ -170,11 +168,9 @@ export const validateFlowSchema = ({ metadata: { name }, spec = NO_SCHEMA }: Flo
       ]),
 ]
 
-// ---- levels ----
-
 const positive = must<number>((value) => value > 0, 'must be positive')
 
-/** Hands of cards that are dealt out of so many queues need random bits, and a hash has only so many. */
+/** Shuffle sharding can use at most this many bits of the hash. */
 const MOST_BITS = 60
 
 function handProblem({ queues = 0, handSize = 0 }: QueuingConfiguration): string | undefined {
@@ -223,7 +219,7 @@ const limited = all<LimitedPriorityLevelConfiguration>(
 
 const TYPES = ['Exempt', 'Limited']
 
-/** How much goes on without limits may be said, and nothing else of the levels that every server has. */
+/** Mandatory levels are immutable, except for `spec.exempt` of the exempt level. */
 function fixedLevel({ metadata: { name }, spec }: PriorityLevelConfiguration): readonly Problem[] {
   const fixed = FIXED_LEVELS[name]
   if (!fixed || !spec) return FINE
@@ -260,7 +256,7 @@ interface WithConditions {
   readonly status?: { readonly conditions?: readonly { readonly type?: string }[] }
 }
 
-/** Conditions of a schema or a level: each type once. */
+/** Condition types must be set and unique. */
 export const observed = ({ status }: WithConditions): readonly Problem[] => {
   const types = (status?.conditions ?? []).map(({ type = '' }) => type)
   return types.flatMap((type, index) => {

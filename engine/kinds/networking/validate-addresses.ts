@@ -1,5 +1,5 @@
 /**
- * What may be said of single addresses and of the ranges from which Services get theirs.
+ * Validation of IPAddresses and ServiceCIDRs.
  *
  * Upstream: pkg/apis/networking/validation/validation.go
  */
@@ -45,7 +45,7 @@ export function validateServiceRange({ spec }: ServiceCIDR): readonly Problem[] 
   return isDoubled ? [...wrong, invalid(RANGES, ranges, ONE_OF_EACH)] : wrong
 }
 
-/** A range stays; one of the other family may join it. */
+/** CIDRs are immutable, but one of the other family can be added. */
 export function validateServiceRangeUpdate(object: ServiceCIDR, old: ServiceCIDR, door: string): readonly Problem[] {
   if (door === 'status') return FINE
   const [now, before] = [itemsOf(object.spec?.cidrs), itemsOf(old.spec?.cidrs)]

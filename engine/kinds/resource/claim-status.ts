@@ -1,5 +1,5 @@
 /**
- * What a scheduler and drivers may say of a claim: which devices it got, who uses them, and how they are.
+ * Validation of a ResourceClaim's status: allocation, consumers and device statuses.
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateResourceClaimStatusUpdate)
  */
@@ -36,7 +36,7 @@ import { nodeSelector } from '../core/pod/validate-affinity.ts'
 import { bindingConditions, configuration, distinct, driverName, namesIn, requestOf } from './requests.ts'
 import { poolName } from './slice.ts'
 
-/** As the library says it that upstream reads them with. */
+/** Uses the messages of upstream's UUID library. */
 const uniqueId: Check<string> = (text, path) => {
   const mistake = text.length === 36 ? 'invalid UUID format' : `invalid UUID length: ${text.length}`
   return /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text)
@@ -44,15 +44,13 @@ const uniqueId: Check<string> = (text, path) => {
     : [invalid(path, text, `error validating uid: ${mistake}`)]
 }
 
-/** Whichever device is spoken of is named like this. */
+/** The fields that identify a device. */
 const named = all<Pick<AllocatedDeviceStatus, 'driver' | 'pool' | 'device' | 'shareID'>>(
   ({ driver }, path) => driverName(driver, `${path}.driver`),
   ({ pool }, path) => poolName(pool, `${path}.pool`),
   need('device', like(dnsLabel)),
   at('shareID', uniqueId),
 )
-
-// ---- what was allocated ----
 
 type Mentioned = Check<string>
 
@@ -79,7 +77,7 @@ const allocated = (mentioned: Mentioned): Check<AllocationResult> =>
     at('nodeSelector', nodeSelector),
   )
 
-/** It is settled once it is there; nobody looks at it again. */
+/** An allocation is validated when it is set, and is immutable afterward. */
 function allocationProblems({ spec, status }: ResourceClaim, before: AllocationResult | undefined): readonly Problem[] {
   const { allocation } = status ?? {}
   const path = 'status.allocation'
@@ -88,8 +86,6 @@ function allocationProblems({ spec, status }: ResourceClaim, before: AllocationR
   if (equalJson(allocation, before)) return FINE
   return [invalid(path, internalForm('AllocationResult', allocation, 'resource.v1'), 'field is immutable')]
 }
-
-// ---- who uses it ----
 
 const consumer = all<ResourceClaimConsumerReference>(need('resource'), need('name'), need('uid'))
 
@@ -107,8 +103,6 @@ function consumerProblems({ metadata, status }: ResourceClaim, { status: before 
     ...(status?.allocation && metadata.deletionTimestamp && list.some(isNew) ? [forbidden(path, GOING)] : FINE),
   ]
 }
-
-// ---- how the devices are ----
 
 const network = all<NetworkDeviceData>(
   at('interfaceName', fewBytes(256)),

@@ -1,5 +1,5 @@
 /**
- * A claim that has devices stays until nobody uses it: deleting it before only marks it.
+ * The finalizer that keeps an allocated ResourceClaim from being deleted while it is in use.
  *
  * Upstream: staging/src/k8s.io/api/resource/v1/types.go (Finalizer)
  */

@@ -1,6 +1,6 @@
 /**
- * Of a capacity that several may share, a policy says which parts may be asked for: some values, or a range in steps, and what somebody
- * gets who says nothing. All of it must fit into what is there.
+ * Validation of the `requestPolicy` of a shared device capacity: its default, valid values or valid range must fit the
+ * capacity.
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateRequestPolicy)
  */
@@ -15,7 +15,7 @@ const text = (amount: Amount | null | undefined): Amount => quantityText(quantit
 
 const wholeOf = (amount: Amount): number => valueOfQuantity(quantityOf(amount))
 
-/** Each larger than the one before; the same number once, whatever is behind its point. */
+/** Values must ascend, and be unique after rounding up to integers. */
 const inOrder = (values: readonly Amount[], path: string): readonly Problem[] =>
   values.flatMap((value, index) => {
     const at = `${path}[${index}]`

@@ -1,5 +1,6 @@
 /**
- * What a request for devices may say, wherever it stands: in a claim, in a template of claims, in a class of devices.
+ * Validation of Dynamic Resource Allocation (DRA) device requests, shared by ResourceClaims, their templates and
+ * DeviceClasses.
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
@@ -23,7 +24,7 @@ import { duplicate, invalid, required, tooLong } from '../../api/validate/proble
 
 export const positive: Check<number> = must((value) => value > 0, 'must be greater than zero')
 
-/** Each item of a list, and none of them twice. */
+/** Validates each item and rejects duplicates. */
 export const distinct =
   <T>(name: (item: T) => unknown, check: Check<T>): Check<readonly T[]> =>
   (list, path) => [
@@ -50,7 +51,7 @@ const conditions = distinct<string | null>(
   (name, path) => like(qualifiedName)(name ?? '', path),
 )
 
-/** Conditions for binding come in pairs: what to wait for, and what to give up at. */
+/** `bindingConditions` and `bindingFailureConditions` must be set together. */
 export const bindingConditions: Check<Pick<Device, 'bindingConditions' | 'bindingFailureConditions'>> = (one, path) => {
   const { bindingConditions: waits, bindingFailureConditions: failures } = one
   const isAlone = itemsOf(waits).length > 0 && itemsOf(failures).length === 0
@@ -83,7 +84,7 @@ const identifier: Check<string> = (name, path) => [
   ...(isIdentifier.test(name) ? FINE : [invalid(path, name, identifierText)]),
 ]
 
-/** What devices say of themselves is named `name`, or `driver.example.com/name`. */
+/** An attribute name is `name` or `driver.example.com/name`. */
 export const attributeName: Check<string> = (name, path) => {
   if (name === '') return [required(path, 'name required')]
   const [first = '', second] = name.split('/')
@@ -170,7 +171,7 @@ const request: Check<DeviceRequest> = ({ name = '', exactly, firstAvailable }, p
   ]
 }
 
-/** `request` or `request/alternative`, as constraints and configurations speak of them. */
+/** Validates a reference to `request` or `request/subrequest`. */
 export const requestOf = (names: ReadonlySet<string>): Check<string> => {
   const known = must<string>(
     (name) => names.has(name),

@@ -1,5 +1,5 @@
 /**
- * What a driver may say of its devices: where they are, what they are like, what they share.
+ * Validation and preparation of ResourceSlices, in which a DRA driver publishes its devices.
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateResourceSliceSpec)
  */
@@ -64,7 +64,7 @@ const oneNode: Check<NodeSelector> = (selector, path) => {
 
 type Place = Pick<ResourceSliceSpec, 'nodeName' | 'nodeSelector' | 'allNodes' | 'perDeviceNodeSelection'>
 
-/** Where devices are is said in one of several ways. What is wrong with each, and which were chosen. */
+/** Returns the node selection fields that are set, and their errors. */
 function placeProblems(
   place: Place,
   path: string,
@@ -108,7 +108,7 @@ const version: Check<string> = (text, path) => [
   ...short(text, path),
 ]
 
-/** A value as upstream keeps it: lists of values are not let in yet. */
+/** The internal form of an attribute. List values are behind a disabled feature gate. */
 const keptAttribute = ({ int, bool, string, version }: DeviceAttribute): object => ({
   IntValue: int ?? null,
   BoolValue: bool ?? null,
@@ -228,7 +228,7 @@ export const validateSlice = ({ spec }: ResourceSlice): readonly Problem[] => sp
 export const validateSliceUpdate = ({ spec }: ResourceSlice, old: ResourceSlice): readonly Problem[] =>
   specProblems(spec, old.spec)
 
-/** Lists of values and what devices take from the node itself are not let in yet. */
+/** Drops list attributes and node allocatable mappings, whose feature gates are off, and timestamps new taints. */
 const keptDevice = (now: string) => (one: Device) => {
   const { nodeAllocatableResourceMappings: _mappings, attributes, taints, ...rest } = one
   const scalars = ([key, value]: readonly [string, DeviceAttribute]) => {

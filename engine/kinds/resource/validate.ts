@@ -1,5 +1,6 @@
 /**
- * What people may say of devices and of who needs them. A claim and a template are settled when they are made.
+ * Validation of ResourceClaims, ResourceClaimTemplates and DeviceClasses. The specs of claims and templates are
+ * immutable.
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
@@ -27,7 +28,7 @@ const settled = (type: string, spec: object, old: object): readonly Problem[] =>
 const ADMIN_LABEL = 'resource.kubernetes.io/admin-access'
 const ADMIN_ONLY = `admin access to devices requires the \`${ADMIN_LABEL}: true\` label on the containing namespace`
 
-/** Who sees devices that others use does so in a namespace that is made for it. */
+/** Admin access requires a label on the namespace. */
 function adminAccess(
   list: readonly { readonly adminAccess?: boolean }[],
   namespace: string | undefined,
@@ -52,7 +53,7 @@ export function claimAccess(
   return adminAccess(results, namespace, 'status.allocation.devices.results', context)
 }
 
-/** Upstream tells of a template as of a claim. */
+/** Upstream reports a template's error with a claim's field path. */
 export const templateAccess = (
   { metadata: { namespace }, spec }: ResourceClaimTemplate,
   context: KindContext,
@@ -62,7 +63,7 @@ export const templateAccess = (
     ? adminAccess(exactly(spec.spec?.devices?.requests), namespace, 'spec.devices.requests', context)
     : FINE
 
-/** What a claim asks for has been looked at when it was made, and stays. */
+/** The spec was validated on create and is immutable. */
 export const validateClaimUpdate = (
   claim: ResourceClaim,
   old: ResourceClaim,

@@ -4,7 +4,7 @@ import type { CSINode, VolumeAttachment } from '../../api/types.generated.ts'
 import { validateAttachmentUpdate, validateCapacity, validateDriver, validateNodeDriversUpdate } from './validate.ts'
 import '../../parts/index.ts'
 
-/** Without the value, which its author knows. */
+/** Formats errors without the invalid value. */
 const said = (problems: readonly Problem[]) =>
   problems.map(({ field, message }) => `${field}: ${message.replace(/^(Invalid value: .*|Too long): /, '')}`)
 const metadata = { name: 'one.example.com' } as const

@@ -1,5 +1,5 @@
 /**
- * What drivers of storage may say of themselves, of a node, of the room that is left, and of a volume that shall be attached.
+ * Validation of CSIDrivers, CSINodes, CSIStorageCapacities, VolumeAttachments and VolumeAttributesClasses.
  *
  * Upstream: pkg/apis/storage/validation/validation.go
  */
@@ -46,8 +46,6 @@ import { inlineVolume } from '../core/persistentvolume/validate.ts'
 import { driverName } from '../core/pod/validate-volume-sources.ts'
 import { parameters, provisioner, sizeOfAll } from './storageclass/validate.ts'
 
-// ---- drivers ----
-
 const TEN_MINUTES = 600
 
 const tokenRequest = at<StorageV1TokenRequest, 'expirationSeconds'>(
@@ -58,7 +56,7 @@ const tokenRequest = at<StorageV1TokenRequest, 'expirationSeconds'>(
   ),
 )
 
-/** Items of a list that say what one before them said. */
+/** Reports the items whose key repeats an earlier one. */
 const saidAgain = <T>(list: readonly T[], said: (item: T) => unknown, path: (index: number) => string) =>
   list.flatMap((item, index) =>
     list.findIndex((other) => said(other) === said(item)) < index ? [duplicate(path(index), said(item))] : [],
@@ -104,12 +102,10 @@ export const validateDriverUpdate = (driver: CSIDriver, old: CSIDriver): readonl
   ...unchanged('spec.volumeLifecycleModes', driver.spec.volumeLifecycleModes, old.spec.volumeLifecycleModes),
 ]
 
-// ---- what a node has of them ----
-
-/** How many volumes fit may change; the rest of a driver stays. */
+/** Only `allocatable` is mutable. */
 const withoutRoom = ({ allocatable: _, ...driver }: CSINodeDriver): CSINodeDriver => driver
 
-/** Keys of labels, reported beside the driver. */
+/** Upstream reports these errors on the driver, not on the key. */
 const topologyKeys: Check<CSINodeDriver> = ({ topologyKeys: keys }, path) => [
   ...itemsOf(keys).flatMap((key, index) => [
     ...(key === '' ? [required(path)] : FINE),
@@ -151,8 +147,6 @@ export function validateNodeDriversUpdate(node: CSINode, old: CSINode): readonly
   return [...validateNodeDrivers(node), ...changed]
 }
 
-// ---- room that is left ----
-
 const amount = must<string>((text) => !isNegativeAmount(text), 'must be greater than or equal to 0')
 
 const capacity = all<CSIStorageCapacity>(
@@ -171,8 +165,6 @@ export const validateCapacityUpdate = (object: CSIStorageCapacity, old: CSIStora
   ...unchanged('nodeTopology', topologyText(object), topologyText(old)),
   ...unchanged('storageClassName', object.storageClassName, old.storageClassName),
 ]
-
-// ---- attachments ----
 
 const ONE = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'
 
@@ -213,8 +205,6 @@ export function validateAttachmentUpdate(object: VolumeAttachment, old: VolumeAt
   const printed = internalForm('VolumeAttachmentSpec', object.spec ?? {}, 'storage.v1')
   return [...wrong, invalid('spec', printed, 'field is immutable')]
 }
-
-// ---- classes of attributes ----
 
 const attributes = all<VolumeAttributesClass>(need('driverName', provisioner), ({ parameters: map = {} }, _path) =>
   Object.keys(map).length === 0

@@ -1,4 +1,4 @@
-/** `kubectl alpha`, under which there is nothing in this version. */
+/** `kubectl alpha`, which has no subcommands in this version. */
 import type { Command } from '../command.ts'
 import { complain } from '../session.ts'
 

@@ -1,4 +1,8 @@
-/** `kubectl api-resources` and `api-versions`: what the server serves. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apiresources */
+/**
+ * `kubectl api-resources` and `kubectl api-versions`: print the API server's discovery information.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apiresources
+ */
 import { goJsonOf } from '../../std/go-value.ts'
 import { alignRows } from '../../std/table.ts'
 import type { TreeMap } from '../../std/tree.ts'
@@ -47,7 +51,7 @@ const rowOf = (resource: Resource, wide: boolean): readonly string[] => [
   ...(wide ? [resource.verbs.join(','), resource.categories.join(',')] : []),
 ]
 
-/** In the order in which the fields stand in Go. */
+/** Keys are in the order of the Go struct's fields. */
 const objectOf = (resource: Resource): TreeMap => ({
   name: resource.plural,
   singularName: resource.singular,

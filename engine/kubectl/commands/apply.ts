@@ -1,6 +1,6 @@
 /**
- * `kubectl apply`: makes the cluster's objects as the manifests say. On this side it compares three versions (what was applied last,
- * what is wanted, what is there) and sends the difference; with --server-side the server does it, by owners of fields.
+ * `kubectl apply`. Client-side apply sends a three-way merge patch computed from the last-applied configuration, the
+ * manifest and the live object. With --server-side, the API server merges the manifest using managed fields.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply
  */
@@ -43,14 +43,14 @@ import { migrated } from './apply/migration.ts'
 import { kindsToPrune, prune, type Visited } from './apply/prune.ts'
 import { fieldValidationOf, LAST_APPLIED, managerOf, VALIDATE_FLAG } from './create/generator.ts'
 
-/** What is wanted, without the note of what was applied before. */
+/** Returns the object without its last-applied-configuration annotation. */
 export function withoutNote(object: TreeMap): TreeMap {
   const metadata = isMap(object.metadata) ? object.metadata : {}
   const annotations = isMap(metadata.annotations) ? withoutKey(metadata.annotations, LAST_APPLIED) : {}
   return { ...object, metadata: { ...metadata, annotations } }
 }
 
-/** The manifest with the note of itself that the next apply will compare with. */
+/** Returns the manifest with the last-applied-configuration annotation that the next apply compares against. */
 export function withNote(object: TreeMap): TreeMap {
   const bare = withoutNote(object)
   return withTreeAt(bare, ['metadata', 'annotations', LAST_APPLIED], `${goJsonOf(bare)}\n`) as TreeMap
@@ -70,7 +70,7 @@ export function describeTarget({ resource, name, namespace }: Target): string {
 
 const MERGE_PATCH = 'application/merge-patch+json'
 
-/** The patch that leads from what is there to what is wanted. */
+/** Computes the three-way patch from the live object to the desired one. */
 export function applyPatchFor(
   target: Target,
   live: TreeMap,
@@ -89,7 +89,7 @@ interface Setting {
   readonly query: Readonly<Record<string, string>>
 }
 
-/** What a manifest sets to null is not there, as it would not be after a second apply. */
+/** Drops null fields on create, so that the result is the same as after a second apply. */
 function withoutNulls(value: Tree): Tree {
   if (isList(value)) return value.map(withoutNulls)
   if (!isMap(value)) return value
@@ -123,12 +123,12 @@ interface Applied {
   readonly operation: string
 }
 
-/** What was in the way is still there. */
+/** The old object is still being deleted. */
 const WAITING = 'waiting'
 
 type Outcome = Applied | Refusal | typeof WAITING
 
-/** Once the old object is gone, a new one takes its place. */
+/** Creates the new object once the old one is deleted. */
 function takePlace(setting: Setting, target: Target): Outcome {
   const live = ask(setting.invocation.session, { method: 'GET', path: targetPath(target) })
   if (!isRefusal(live)) return WAITING
@@ -137,13 +137,13 @@ function takePlace(setting: Setting, target: Target): Outcome {
   return isRefusal(created) ? created : { object: created, operation: 'configured' }
 }
 
-/** Without --timeout the old object has no time at all to go. */
+/** Without --timeout, the deadline for the deletion expires immediately. */
 const tooLate = (target: Target): Refusal =>
   refuse(
     `error when applying patch:\n${goJsonOf(withNote(target.object))}\n\nto:\n${describeTarget(target)}\nfor: "${target.source}": context deadline exceeded`,
   )
 
-/** With --force, an object that may not be changed so is deleted and made again. */
+/** With --force, an object whose patch is rejected is deleted and recreated. */
 function byForce(setting: Setting, target: Target): Outcome {
   const { invocation, dryRun } = setting
   const deleted = ask(invocation.session, {
@@ -279,7 +279,7 @@ export const cascadeProblem = (value: string): Refusal | undefined =>
     ? undefined
     : refuse(`invalid cascade value (${value}). Must be "background", "foreground", or "orphan"`)
 
-/** Which -f or -k was given, or that none or both were. */
+/** Requires exactly one of -f and -k. */
 export function filenameProblem({ flags }: Invocation): Refusal | undefined {
   const [files, kustomize] = [flags.list('filename'), flags.text('kustomize')]
   if (files.length === 0 && !kustomize) return refuse('must specify one of -f and -k')
@@ -315,15 +315,15 @@ function run(invocation: Invocation): Ending {
   return applyAll(invocation, { dryRun, fieldValidation, done: 0, refusals: [], uids: [], namespaces: [] })
 }
 
-/** How far an apply has come. It stops on the way only where an object has to go first. */
+/** The progress of an apply. It is suspended only while --force waits for a deletion. */
 interface Walk extends Visited {
   readonly dryRun: DryRun
   readonly fieldValidation: string
   readonly done: number
   readonly refusals: readonly Refusal[]
-  /** Set while the next object's place is not free yet. */
+  /** The deadline, set while waiting for a deletion. */
   readonly until?: Millis
-  /** What came over standard input, which can be read only once. */
+  /** Saved because standard input can be read only once. */
   readonly stdin?: FileContent
 }
 
@@ -383,7 +383,7 @@ interface Together {
   readonly applySet?: ApplySet
 }
 
-/** With --applyset the objects carry the mark of their set, which is told of them before they are applied. */
+/** With --applyset, labels the objects as members and updates the ApplySet parent before they are applied. */
 function inApplySet(invocation: Invocation, targets: readonly Target[], dryRun: DryRun): Together | Refusal {
   const parent = applySetOf(invocation)
   if (!parent || isRefusal(parent)) return parent ?? { targets }
@@ -393,14 +393,14 @@ function inApplySet(invocation: Invocation, targets: readonly Target[], dryRun: 
   return isRefusal(applySet) ? applySet : { targets: ours as readonly Target[], applySet }
 }
 
-/** What could not be read is told at once, if there is more to tell. */
+/** Aggregates the manifest read errors into one if other errors follow. */
 function togetherFirst(refusals: readonly Refusal[], unread: number): readonly Refusal[] {
   if (unread < 2 || unread === refusals.length) return refusals
   const messages = refusals.slice(0, unread).map(messageOf)
   return [refuse(`[${messages.join(', ')}]`), ...refusals.slice(unread)]
 }
 
-/** One printer an operation, so that documents are separated. */
+/** Keeps one printer per operation, so that documents are separated. */
 function printApplied(
   { flags, session }: Invocation,
   printers: Map<string, Printer | Refusal>,

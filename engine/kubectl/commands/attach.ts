@@ -1,4 +1,8 @@
-/** `kubectl attach`: joins what runs in a container already. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/attach */
+/**
+ * `kubectl attach`: attaches to the main process of a running container.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/attach
+ */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { isList, type TreeMap, treeAt } from '../../std/tree.ts'

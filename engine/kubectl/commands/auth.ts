@@ -1,4 +1,8 @@
-/** `kubectl auth`: who one is, and what one may do. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/auth */
+/**
+ * `kubectl auth whoami` and `kubectl auth can-i`: query the user's identity and permissions.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/auth
+ */
 import { goValue } from '../../std/go-value.ts'
 import { alignRows } from '../../std/table.ts'
 import { sortedKeysOf, type TreeMap } from '../../std/tree.ts'
@@ -21,8 +25,6 @@ const review = (session: Session, group: string, plural: string, body: TreeMap):
     contentType: 'application/json',
     body,
   })
-
-// ---- whoami --------------------------------------------------------------------------------------------------
 
 const listText = (items: readonly unknown[]): string => `[${items.map(goValue).join(' ')}]`
 
@@ -62,8 +64,6 @@ const whoami: Command = {
   flags: PRINT_FLAGS,
   run: runWhoami,
 }
-
-// ---- can-i ---------------------------------------------------------------------------------------------------
 
 const VERBS = [
   'get',
@@ -120,7 +120,10 @@ function askedResource(session: Session, type: string): Asked {
 const WRONG_ARGUMENTS =
   "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' for help and examples."
 
-/** The kinds of a group, asked for again, tell whether the resource lives in namespaces. */
+/**
+ * Like upstream, repeats the group's discovery request before warning about a cluster-scoped resource or an unknown
+ * verb.
+ */
 function warnOfScope({ flags, session }: Invocation, verb: string, asked: Asked): void {
   if (flags.on('all-namespaces') || !asked.known) return
   if (asked.resource !== '*')
@@ -188,7 +191,7 @@ function runCanI(invocation: Invocation): Ending {
   return allowed ? undefined : fallSilent(1)
 }
 
-/** A rule of one resource, or of one path. */
+/** A rule for one resource or one non-resource URL. */
 interface Rule {
   readonly resource: string
   readonly urls: readonly string[]
@@ -216,7 +219,7 @@ function rulesIn(status: TreeMap): readonly Rule[] {
   return rules
 }
 
-/** Rules about the same names of the same resource are one. */
+/** Merges rules that have the same resource and resource name. */
 function addRule(rules: Rule[], resource: string, names: readonly string[], verbs: readonly string[]): void {
   const each = names.length === 0 ? [[]] : names.map((name) => [name])
   for (const one of each) {

@@ -1,5 +1,5 @@
 /**
- * `kubectl autoscale`: a HorizontalPodAutoscaler for a workload.
+ * `kubectl autoscale`: creates a HorizontalPodAutoscaler for a workload.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/autoscale
  */
@@ -90,7 +90,7 @@ const post = ({ flags, session }: Invocation, version: string, body: TreeMap, dr
     body,
   })
 
-/** When the present version is refused, the old one is tried, as far as it can say the same. */
+/** Falls back to autoscaling/v1 if the v2 request fails and v1 can express the same configuration. */
 function postOld(invocation: Invocation, scaler: TreeMap, dryRun: DryRun): TreeMap | Refusal {
   const { flags } = invocation
   const cpu = amountOf(flags.text('cpu'), 'cpu')

@@ -1,4 +1,8 @@
-/** `kubectl certificate`: lets a request for a certificate pass, or turns it down. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/certificates */
+/**
+ * `kubectl certificate`: approves or denies a CertificateSigningRequest.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/certificates
+ */
 import { unixTimestamp } from '../../std/time.ts'
 import { isList, type TreeMap, treeAt, withTreeAt } from '../../std/tree.ts'
 import type { Command, Ending, Invocation } from '../command.ts'
@@ -24,7 +28,7 @@ function conditionsOf(request: TreeMap): readonly TreeMap[] {
   return isList(conditions) ? (conditions as readonly TreeMap[]) : []
 }
 
-/** The request with the decision in it; itself if it was decided so before. */
+/** Adds the Approved or Denied condition. Returns the same object if the condition is already present. */
 function decided(request: TreeMap, { verb, condition }: Decision, now: string): TreeMap {
   const said = conditionsOf(request)
   if (said.some(({ type }) => type === condition)) return request

@@ -1,5 +1,6 @@
 /**
- * `kubectl cluster-info`: where the cluster is.
+ * `kubectl cluster-info` and `cluster-info dump`: print the addresses of the control plane and cluster Services, or
+ * dump the cluster's state.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo
  */
@@ -16,7 +17,7 @@ import { isRefusal, messageOf, type Refusal, refusedByServer } from '../refusal.
 import { nothingSaid, say, send, statusOf } from '../session.ts'
 import { findObjects, namespaceOf } from '../targets.ts'
 
-/** Through which address of the API server a Service answers, or from outside through its own. */
+/** The Service's load balancer URLs if it has any, otherwise its API server proxy URL. */
 function linkTo(service: TreeMap, server: string): string {
   const [ingress] = listAt(service, 'status', 'loadBalancer', 'ingress')
   const ports = listAt(service, 'spec', 'ports')
@@ -63,7 +64,7 @@ function run(invocation: Invocation): Ending {
   return refusal
 }
 
-/** With the names of the files that they go to. */
+/** The dumped resources, as [API prefix, resource, file name]. */
 const DUMPED = [
   ['api/v1', 'events', 'events'],
   ['api/v1', 'replicationcontrollers', 'replication-controllers'],
@@ -74,7 +75,7 @@ const DUMPED = [
   ['api/v1', 'pods', 'pods'],
 ] as const
 
-/** Where it is printed, or the files that it goes into. */
+/** Writes to standard output, or to a file under --output-directory. */
 function put({ flags, session }: Invocation, name: string, text: string): void {
   const directory = flags.text('output-directory')
   if (directory === '' || directory === '-') return say(session, text)
@@ -101,7 +102,7 @@ const containersOf = (pod: TreeMap): readonly TreeMap[] => [
   ...listAt(pod, 'spec', 'containers'),
 ]
 
-/** What each container of a Pod has said; a refusal is told in its place. */
+/** The logs of all containers of a Pod. A failed request is replaced by its error message. */
 function logsOf({ session }: Invocation, namespace: string, pod: TreeMap): string {
   const name = textAt(pod, 'metadata', 'name')
   const texts = containersOf(pod).map((container) => {
@@ -133,7 +134,6 @@ function namespacesOf({ flags, session }: Invocation): readonly string[] | Refus
   return isRefusal(list) ? list : listAt(list, 'items').map((item) => textAt(item, 'metadata', 'name'))
 }
 
-/** One list after another, and the logs of all Pods. */
 function dump(invocation: Invocation): Ending {
   const { flags, session } = invocation
   const wrong = printerFor(session, flags)

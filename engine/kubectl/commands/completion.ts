@@ -1,7 +1,8 @@
 /**
- * `kubectl completion`: a script that makes a shell ask `kubectl __complete` for what may follow.
+ * `kubectl completion`: prints a shell script that calls `kubectl __completeNoDesc` for completions.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/completion. Left out: the long scripts of cobra; these do the same in few lines.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/completion
+ * Left out: cobra's generated scripts. These are minimal equivalents.
  */
 import { goQuote } from '../../std/go-text.ts'
 import type { Command, Ending, Invocation } from '../command.ts'

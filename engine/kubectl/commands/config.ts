@@ -1,4 +1,4 @@
-/** `kubectl config`: the kubeconfig itself. */
+/** `kubectl config`: the parent of the subcommands that view and edit kubeconfig files. */
 import type { Command } from '../command.ts'
 import {
   deleteCluster,

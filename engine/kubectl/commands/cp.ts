@@ -1,7 +1,8 @@
 /**
- * `kubectl cp`: files between this computer and a container, packed by the container's own `tar`.
+ * `kubectl cp`: copies files to and from a container by running `tar` in it.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/cp. Left out: --retries, because nothing breaks off here.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/cp
+ * Left out: --retries has no effect, because simulated transfers are never interrupted.
  */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
@@ -20,7 +21,7 @@ import { ACCEPT_TYPED, ask, complain, nothingSaid, type Session, say } from '../
 import { connectionTo, type Exchanged, exchange } from '../stream.ts'
 import { namespaceOf } from '../targets.ts'
 
-/** `pod:/path`, `namespace/pod:/path`, or a path here. */
+/** `pod:/path`, `namespace/pod:/path`, or a local path. */
 interface Place {
   readonly namespace?: string
   readonly pod?: string
@@ -38,7 +39,10 @@ function placeOf(spec: string): Place | Refusal {
   return owner.length === 2 ? { namespace: owner[0]!, pod: owner[1]!, path } : { pod: owner[0]!, path }
 }
 
-/** Runs a command in the container to its end. Which container is said once, with what is copied. */
+/**
+ * Runs a command in the container to completion. The "Defaulted container" notice is suppressed for the `test` probe,
+ * so it is printed once.
+ */
 function runThere(
   { flags, session }: Invocation,
   { namespace = namespaceOf(session), pod: name = '' }: Place,
@@ -58,7 +62,7 @@ function runThere(
   return exchange(session, connectionTo('exec', { namespace, name, container }, streams, command), typed)
 }
 
-/** A file, or a folder and all below it. */
+/** Archives a file, or a directory recursively. */
 function packed({ client }: Session, path: string, name: string): string {
   const names = listFiles(client, path)
   if (!names) return fileMember(name, 0o644, String(readFile(client, path) ?? ''))
@@ -85,7 +89,7 @@ function upload(invocation: Invocation, source: Place, target: Place): Ending {
   return done.code ? refuse(`command terminated with exit code ${done.code}`) : undefined
 }
 
-/** Puts a member where it belongs: what was asked for has the name that was asked for here. */
+/** Extracts one archive member, replacing the source prefix with the target path. */
 function unpack({ client }: Session, { name, kind, bytes }: Member, prefix: string, target: string): void {
   const rest = name.slice(prefix.length).replace(/^\/|\/$/g, '')
   const path = absolutePath(client, rest === '' ? target : joinPath(target, rest))
@@ -97,7 +101,7 @@ function download(invocation: Invocation, source: Place, target: Place): Ending 
   const { session } = invocation
   if (source.path === '') return refuse('filepath can not be empty')
   const path = cleanPath(source.path)
-  // Coming down, all that is said goes to standard output.
+  // For downloads, upstream sends all messages to standard output.
   const aside: Session = { ...session, said: nothingSaid() }
   const done = runThere({ ...invocation, session: aside }, source, ['tar', 'cf', '-', source.path])
   say(session, aside.said.err)
@@ -122,13 +126,13 @@ function run(invocation: Invocation): Ending {
     : refuse('one of src or dest must be a remote file specification')
 }
 
-/** Files here that begin so. What stands alone the shell finds without help. */
+/** The local files that start with the prefix. If there are no remote matches, the shell completes files itself. */
 const filesFrom = ({ session: { client } }: Invocation, prefix: string): readonly string[] =>
   (client.files.list(absolutePath(client, '.')) ?? [])
     .filter((name) => name.startsWith(prefix))
     .map((name) => (client.files.list(absolutePath(client, name)) ? `${name}/` : name))
 
-/** A namespace, a Pod, or a file here. */
+/** Completes a namespace, a Pod or a local file. */
 function remoteOrLocal(invocation: Invocation, prefix: string): readonly string[] {
   const [namespace, pod] = prefix.split('/')
   if (pod !== undefined)

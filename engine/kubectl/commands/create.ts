@@ -1,4 +1,4 @@
-/** `kubectl create`: objects from files, and the generators below it. */
+/** `kubectl create`: creates objects from manifests. Its subcommands generate objects from flags. */
 import type { Command, Ending, Invocation } from '../command.ts'
 import { pathOf } from '../discovery.ts'
 import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'

@@ -1,6 +1,6 @@
 /**
- * `kubectl debug`: a container with tools beside those that have none. It joins a running Pod, or a copy of one, or stands on a node with
- * the node's files at /host.
+ * `kubectl debug`: adds an ephemeral container to a running Pod, creates a modified copy of a Pod, or starts a Pod on a
+ * node with the host file system at /host.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/debug
  */
@@ -71,12 +71,11 @@ function problemWith(invocation: Invocation, names: readonly string[], words: re
     : undefined
 }
 
-/** A command line as the verbs below see it. */
 interface Debugging {
   readonly invocation: Invocation
-  /** What stands behind `--`. */
+  /** The arguments after `--`. */
   readonly words: readonly string[]
-  /** What --custom says of the container. */
+  /** The partial container spec from --custom. */
   readonly custom: TreeMap | undefined
 }
 
@@ -98,7 +97,7 @@ const commandOf = ({ invocation: { flags }, words }: Debugging): TreeMap =>
 const variablesOf = ({ flags }: Invocation): readonly TreeMap[] =>
   flags.list('env').map((pair) => ({ name: pair.split('=')[0]!, value: pair.slice(pair.indexOf('=') + 1) }))
 
-/** A container changed as the flags say, or a new one. */
+/** Applies the container flags to an existing or new container. */
 function changedContainer(debugging: Debugging, container: TreeMap): TreeMap {
   const { invocation, words } = debugging
   const { flags } = invocation
@@ -116,7 +115,7 @@ function changedContainer(debugging: Debugging, container: TreeMap): TreeMap {
   }
 }
 
-/** The container that debugs, as its profile and --custom want it. */
+/** Applies the debug profile and then --custom to the container. */
 function finished({ invocation: { flags }, custom }: Debugging, container: TreeMap, style: Style): TreeMap | Refusal {
   const { stdin, tty, ...rest } = profiled(container, flags.text('profile'), style)
   return customized({ ...rest, ...(stdin && { stdin }), ...(tty && { tty }) }, custom)
@@ -125,7 +124,7 @@ function finished({ invocation: { flags }, custom }: Debugging, container: TreeM
 const newContainer = (debugging: Debugging, name: string): TreeMap =>
   changedContainer(debugging, { name, terminationMessagePolicy: 'File' })
 
-/** Joins the new container when that was asked for. */
+/** Attaches to the new container if --attach or --stdin requests it. */
 function attachTo({ flags, session }: Invocation, name: string, container: string, isEphemeral = false): Ending {
   const attaches = flags.given('attach') ? flags.on('attach') : flags.on('stdin')
   if (!attaches) return undefined
@@ -154,16 +153,14 @@ function create(invocation: Invocation, pod: TreeMap): TreeMap | Refusal {
 const NOT_ROOT =
   'Warning: Non-root user is configured for the entire target Pod, and some capabilities granted by debug profile may not work. Please consider using "--custom" with a custom profile that specifies "securityContext.runAsUser: 0".\n'
 
-/** Capabilities are of little use to a user who is not root. */
+/** Warns that added capabilities may not work when the Pod runs as a non-root user. */
 function warnOfUser({ session }: Invocation, pod: TreeMap, container: TreeMap | undefined): void {
   const { privileged, capabilities, runAsUser } = mapAt(container, 'securityContext')
   const isGranted = privileged === true || treeAt(capabilities, 'add') !== undefined
   if (isGranted && treeAt(pod, 'spec', 'securityContext', 'runAsUser') && runAsUser !== 0) complain(session, NOT_ROOT)
 }
 
-// ---- a running Pod ----
-
-/** Those that joined before stay in front. */
+/** The `$setElementOrder` list: existing ephemeral containers, then the new one. */
 const namesOf = (object: TreeMap, container: string): readonly TreeMap[] =>
   [...maps(treeAt(object, 'spec', 'ephemeralContainers')), { name: container }].map(({ name }) => ({ name: name! }))
 
@@ -175,7 +172,7 @@ function joinPod(debugging: Debugging, { name, object }: Target): Ending {
   const { flags, session } = invocation
   const target = flags.text('target')
   const container = containerName(debugging)
-  // One of that name is there already: upstream would change it, and the server refuses that.
+  // If an ephemeral container has this name, upstream tries to modify it and the server rejects the patch.
   const known = maps(treeAt(object, 'spec', 'ephemeralContainers')).find((one) => one.name === container)
   const added = finished(debugging, known ?? newContainer(debugging, container), 'joins')
   if (isRefusal(added)) return added
@@ -194,9 +191,7 @@ function joinPod(debugging: Debugging, { name, object }: Target): Ending {
   return isRefusal(changed) ? changed : attachTo(invocation, name, container, true)
 }
 
-// ---- a copy ----
-
-/** `main=nginx:1.28`, or `*=` for all. */
+/** Applies --set-image pairs such as `main=nginx:1.28`. `*` matches all containers. */
 function withImages(containers: readonly TreeMap[], images: readonly string[]): readonly TreeMap[] {
   const wanted = new Map(images.map((pair) => [pair.split('=')[0]!, pair.slice(pair.indexOf('=') + 1)]))
   return containers.map((container) => {
@@ -209,11 +204,11 @@ const CONTAINERS = ['containers', 'initContainers'] as const
 
 interface Copied {
   readonly pod: TreeMap
-  /** The container that debugs; empty when only images were changed. */
+  /** The debug container's name. Empty if only images were changed. */
   readonly name: string
 }
 
-/** One container of the copy is new, or has another command. */
+/** Adds the debug container to the copy, or modifies the existing container of that name. */
 function withDebugger(debugging: Debugging, pod: TreeMap): Copied | Refusal {
   const { invocation } = debugging
   const { flags } = invocation
@@ -265,8 +260,6 @@ function copyPod(debugging: Debugging, { name: original, object }: Target): Endi
 }
 
 const AT_ONCE = { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 }
-
-// ---- a node ----
 
 function standOn(debugging: Debugging, { name: node }: Target): Ending {
   const { invocation } = debugging

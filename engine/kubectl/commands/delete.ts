@@ -1,5 +1,5 @@
 /**
- * `kubectl delete`: asks for objects to end, and waits until they are gone.
+ * `kubectl delete`: deletes objects and waits until they are removed from the API server.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/delete
  */
@@ -17,7 +17,7 @@ import { PROPAGATION } from './apply/deletion.ts'
 import { cascadeProblem } from './apply.ts'
 import { deleteRaw } from './raw.ts'
 
-/** Seconds to end in: -1 leaves it to the object. */
+/** The grace period in seconds. -1 uses the object's own. */
 function graceOf({ flags }: Pick<Invocation, 'flags'>): number {
   if (flags.on('now')) return 1
   const grace = flags.number('grace-period')
@@ -33,7 +33,7 @@ function problemWith({ flags }: Invocation): Refusal | undefined {
     : undefined
 }
 
-/** What is looked at when the objects are known to make sense. */
+/** Checks that upstream runs only after the resource arguments are resolved. */
 function lateProblem({ flags }: Invocation): Refusal | undefined {
   const output = flags.text('output')
   if (output && output !== 'name') return refuse(`unexpected -o output mode: ${output}. We only support '-o name'`)
@@ -74,13 +74,13 @@ function deleteOne(invocation: Invocation, target: Target, dryRun: DryRun): Tree
     : deleted
 }
 
-/** What is still waited for, one object after the other. */
+/** An object whose deletion is awaited. Objects are awaited in sequence. */
 interface Awaited {
   readonly path: string
   readonly name: string
   readonly uid: string
   readonly place: ObjectPlace
-  /** It was there at the last look, and is followed since. */
+  /** The object existed at the last check and has been watched since. */
   readonly followed?: true
 }
 
@@ -101,7 +101,7 @@ const awaitedFor = (target: Target, uid: string): Awaited => ({
   place: placeOf(target),
 })
 
-/** Whether it is gone; what to remember if not. Another object of the same name counts as gone. */
+/** Returns 'gone', or the updated wait state. An object with the same name and a new UID counts as deleted. */
 function lookFor(session: Session, one: Awaited): Awaited | Refusal | 'gone' {
   if (!one.followed) {
     const object = ask(session, { method: 'GET', path: one.path })
@@ -132,17 +132,17 @@ function waitOn({ session }: Invocation, { awaited, until }: Waiting): Ending {
 
 const FOREVER = 7 * 24 * 3_600_000
 
-/** What would go, and what has been typed so far of the answer whether it shall. */
+/** The state of the --interactive prompt: the objects to delete and the input so far. */
 interface Question {
   readonly plan: Plan
   readonly dryRun: DryRun
   readonly typed: string
 }
 
-/** Enter, or no more input. */
+/** Enter or EOF. */
 const ANSWERED = /[\n\u0004]/
 
-/** Waits for the answer, and takes `y` for yes. */
+/** Waits for a line of input and deletes the objects on `y` or `yes`. */
 function awaitAnswer(invocation: Invocation, question: Question): Ending {
   const typed = question.typed + typedIn(invocation.session)
   const [answer = ''] = typed.split(ANSWERED)
@@ -188,7 +188,7 @@ function run(invocation: Invocation): Ending {
   return flags.on('interactive') ? askFirst(invocation, plan, dryRun) : deleteAll(invocation, plan, dryRun)
 }
 
-/** With -i everything is found, and listed, before anything is deleted. */
+/** With -i, resolves and lists all objects before deleting any. */
 function askFirst(invocation: Invocation, plan: Plan, dryRun: DryRun): Ending {
   const targets: Target[] = []
   const refusals = visitObjects(invocation.session, plan, { local: true }, (target) => void targets.push(target))

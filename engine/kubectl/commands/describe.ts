@@ -1,5 +1,5 @@
 /**
- * `kubectl describe`: everything about an object that is worth reading, with the Events about it.
+ * `kubectl describe`: prints a human-readable description of objects, with their Events.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/describe
  */
@@ -31,7 +31,7 @@ const chunkOf = ({ flags }: Invocation): string | undefined =>
 
 const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
-/** An autoscaler is asked for in its newer version first, whatever was typed. */
+/** A HorizontalPodAutoscaler is fetched as autoscaling/v2 first, whichever version was requested. */
 function objectFor(session: Session, target: Target, isTyped: boolean): TreeMap | Refusal {
   const question = { method: 'GET' as const, ...(isTyped && { accept: ACCEPT_TYPED }) }
   const path = targetPath(target)
@@ -41,7 +41,7 @@ function objectFor(session: Session, target: Target, isTyped: boolean): TreeMap 
   return isRefusal(object) ? ask(session, { ...question, path: older! }) : object
 }
 
-/** Events are shown of a single object only, unless they are asked for. */
+/** By default, Events are shown only when a single object is described. */
 function describeOne(invocation: Invocation, target: Target, alone: boolean): string | Refusal {
   const { flags, session } = invocation
   const describe = DESCRIBERS[resourceName(target.resource)]
@@ -71,7 +71,7 @@ function printAll(invocation: Invocation, { targets, refusals }: Pick<Found, 'ta
   return aggregate(all)
 }
 
-/** The same refusal is said once. */
+/** Adds an error unless one with the same message is present. */
 function note(all: Refusal[], refusal: Refusal): void {
   if (!all.some((one) => messageOf(one) === messageOf(refusal))) all.push(refusal)
 }
@@ -79,7 +79,7 @@ function note(all: Refusal[], refusal: Refusal): void {
 const nothingFound = ({ flags, session }: Invocation): string =>
   flags.on('all-namespaces') ? 'No resources found\n' : `No resources found in ${namespaceOf(session)} namespace.\n`
 
-/** What begins with the name, when nothing has it. */
+/** Falls back to matching by name prefix when no object has the exact name. */
 function byPrefix(invocation: Invocation, refusal: Refusal): Ending {
   const { args, session } = invocation
   const [type, prefix] = args

@@ -1,8 +1,8 @@
 /**
- * `kubectl diff`: what `apply` would change, as the program diff would show it. The server is asked to apply without keeping it.
+ * `kubectl diff`: prints a unified diff between the live objects and the result of a server-side dry run of `apply`.
+ * The LIVE and MERGED directories are written only for KUBECTL_EXTERNAL_DIFF.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/diff. The directories that are named in the output are only written for a program of
- * somebody's own choice.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/diff
  */
 import { goQuote } from '../../std/go-text.ts'
 import { unixTimestamp } from '../../std/time.ts'
@@ -34,7 +34,7 @@ interface Versions {
   readonly merged: TreeMap
 }
 
-/** Nothing takes the place of what would be pruned. */
+/** A pruned object has no merged version. */
 type Compared = Pick<Versions, 'live'> & Partial<Versions>
 
 function merged(
@@ -81,7 +81,7 @@ const withoutManagers = (object: TreeMap): TreeMap => {
   return isMap(metadata) ? { ...object, metadata: withoutKey(metadata, 'managedFields') } : object
 }
 
-/** Values of Secrets become stars that still tell equal from different. */
+/** Masks Secret values while still showing which of them differ. */
 function masked({ live, merged: next }: Versions): Versions {
   const from = live && isMap(live.data) ? live.data : {}
   const to = isMap(next.data) ? next.data : {}
@@ -94,7 +94,7 @@ function masked({ live, merged: next }: Versions): Versions {
   return { live: live && data(live, mask(from, to, 'before')), merged: data(next, mask(to, from, 'after')) }
 }
 
-/** How often an object may change while it is compared. */
+/** The number of attempts on conflict. The last one omits the resourceVersion precondition. */
 const TRIES = 4
 
 const changing = ({ resource: { group, version, kind }, name }: Target): string =>
@@ -122,7 +122,7 @@ const fileName = ({ resource, namespace, name }: Target): string =>
 
 const DIRECTORIES = ['LIVE-1', 'MERGED-1']
 
-/** Both as files would have them. */
+/** The live and merged objects as YAML. */
 interface Difference {
   readonly target: Target
   readonly before: string
@@ -144,7 +144,7 @@ function diffText({ session }: Invocation, { target, before, after }: Difference
   return `diff -u -N ${from} ${to}\n--- ${from}\t${time}\n+++ ${to}\t${time}\n${fileDiff(before, after)}`
 }
 
-/** Another program may compare, or diff in another way; of its options only plain ones are passed on. */
+/** Runs KUBECTL_EXTERNAL_DIFF. Like upstream, passes on only options made of letters, digits, `=` and `-`. */
 function compareOutside({ session: { client } }: Invocation, program: string, all: readonly Difference[]): Ending {
   const [name = '', ...options] = program.split(' ')
   const number = 1_000_000_000 + (Math.floor(client.now) % 1_000_000_000)
@@ -168,7 +168,7 @@ function follow({ session }: Invocation, progress: Progress, ended?: EndedProgra
   return refuse(`failed to run ${goQuote(name)}: ${why}`)
 }
 
-/** How lists of a kind are merged is asked of the server, once. */
+/** Returns a function that fetches the OpenAPI index once, as upstream does for patch strategies. */
 function kindsOnce(session: Session): () => void {
   let known = false
   return () => {
@@ -185,7 +185,7 @@ function problemWith(invocation: Invocation): Refusal | undefined {
   return filenameProblem(invocation)
 }
 
-/** What pruning would delete. A failure is only told of: the rest can be compared without. */
+/** The diffs of objects that pruning would delete. A failure is only logged. */
 function prunedDifferences(invocation: Invocation, targets: readonly Target[], uids: readonly string[]) {
   const differences: Difference[] = []
   const namespaces = [...new Set(targets.flatMap(({ namespace }) => namespace || []))]
@@ -198,7 +198,7 @@ function prunedDifferences(invocation: Invocation, targets: readonly Target[], u
   return differences
 }
 
-/** Until the first that cannot be compared. */
+/** Stops at the first object that cannot be diffed. */
 function appliedDifferences(invocation: Invocation, targets: readonly Target[]) {
   const learn = kindsOnce(invocation.session)
   const [differences, uids]: [Difference[], string[]] = [[], []]

@@ -1,5 +1,5 @@
 /**
- * `kubectl drain`: one node after the other is left by its Pods, as far as their disruption budgets allow.
+ * `kubectl drain`: cordons the nodes, then evicts their Pods one node at a time, respecting PodDisruptionBudgets.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/drain, pkg/drain/drain.go
  */
@@ -16,14 +16,14 @@ import type { Target } from '../targets.ts'
 import { mark, nodeNames, nodesMeant } from './nodes.ts'
 import { podName, podsLeaving } from './pods-leaving.ts'
 
-/** A Pod that has to go and is still there. */
+/** A Pod that is being evicted and still exists. */
 interface Leaving {
   readonly namespace: string
   readonly name: string
   readonly uid: string
-  /** Once it was granted, it is only waited for. */
+  /** The eviction was accepted; only the deletion is awaited. */
   readonly granted: boolean
-  /** When it is asked or looked at next. */
+  /** The time of the next eviction attempt or deletion check. */
   readonly next: Millis
 }
 
@@ -32,13 +32,13 @@ interface Failure {
   readonly problems: readonly string[]
 }
 
-/** How far it has come: plain data, from look to look. */
+/** The serializable state of a drain. */
 interface Draining {
-  /** The first is being left by its Pods. */
+  /** The remaining nodes. The first is being drained. */
   readonly nodes: readonly Target[]
   readonly pods: readonly Leaving[]
   readonly until: Millis
-  /** What went wrong with Pods of the node at hand. */
+  /** The errors for the current node's Pods. */
   readonly problems: readonly string[]
   readonly failures: readonly Failure[]
 }
@@ -47,8 +47,6 @@ const ASK_AGAIN: Millis = 5000
 const LOOK_AGAIN: Millis = 1000
 
 const pathOf = ({ namespace, name }: Leaving): string => `/api/v1/namespaces/${namespace}/pods/${name}`
-
-// ---- one Pod ----
 
 function evict({ flags, session }: Invocation, pod: Leaving, dryRun: DryRun): TreeMap | Refusal {
   const grace = flags.number('grace-period')
@@ -73,10 +71,10 @@ function isGone({ session }: Invocation, pod: Leaving): boolean {
 
 const inWords = ({ name, namespace }: Leaving): string => `pods/"${name}" -n "${namespace}"`
 
-/** What is left to do about a Pod: a Leaving, nothing when it is gone, or what went wrong. */
+/** The Pod's next state: still pending, undefined once deleted, or an error message. */
 type Step = Leaving | undefined | string
 
-/** Whoever has been turned away hears only when it is his turn again that the time is over. */
+/** Attempts one eviction. As upstream, the timeout is noticed only at the next retry. */
 function press(invocation: Invocation, pod: Leaving, dryRun: DryRun, until: Millis): Step {
   const { session, flags } = invocation
   if (!flags.on('disable-eviction')) say(session, `evicting pod ${pod.namespace}/${pod.name}${dryRunSuffix(dryRun)}\n`)
@@ -101,8 +99,6 @@ function waitFor(invocation: Invocation, pod: Leaving, dryRun: DryRun, until: Mi
   if (now < until) return { ...pod, next: Math.min(now + LOOK_AGAIN, until) }
   return `error when waiting for pod "${pod.name}" in namespace "${pod.namespace}" to terminate: context deadline exceeded`
 }
-
-// ---- one node ----
 
 const together = (problems: readonly string[]): string =>
   problems.length === 1 ? problems[0]! : `[${problems.join(', ')}]`
@@ -130,7 +126,7 @@ function fail(
   }
 }
 
-/** The next node's turn: its time runs from now. */
+/** Starts draining the next node. The timeout applies per node. */
 function begin(invocation: Invocation, draining: Draining, dryRun: DryRun): Ending {
   const [node] = draining.nodes
   if (!node) return finish(invocation, draining)
@@ -152,7 +148,7 @@ function begin(invocation: Invocation, draining: Draining, dryRun: DryRun): Endi
   return goOnDraining(invocation, { ...draining, until, pods: dryRun === 'client' ? [] : pods }, dryRun)
 }
 
-/** Asks all whose turn it is, and then sees who is gone. */
+/** Attempts the evictions that are due, then checks which Pods are deleted. */
 function goOnDraining(invocation: Invocation, draining: Draining, dryRun: DryRun): Ending {
   const { session } = invocation
   const { until } = draining
@@ -175,13 +171,11 @@ function goOnDraining(invocation: Invocation, draining: Draining, dryRun: DryRun
   return begin(invocation, { ...draining, nodes: draining.nodes.slice(1) }, dryRun)
 }
 
-/** Who is on the node by now: replacements may have come. */
+/** The Pods on the node now, which can include replacements. */
 function pending(invocation: Invocation, { nodes }: Draining): readonly string[] {
   const leaving = podsLeaving(invocation, nodes[0]!)
   return isRefusal(leaving) ? [] : leaving.pods.map((pod) => `pod/${podName(pod).split('/')[1]}`)
 }
-
-// ---- all nodes ----
 
 function finish({ session }: Invocation, { failures }: Draining): Ending {
   if (failures.length === 0) return undefined

@@ -1,5 +1,5 @@
 /**
- * `kubectl edit`: objects in an editor, and what was changed there sent as a patch.
+ * `kubectl edit`: opens objects in an editor and sends the changes as patches.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go (visitToPatch)
  */
@@ -28,7 +28,7 @@ import {
 import { withNote } from './apply.ts'
 import { fieldManagerFlag, fieldValidationOf, managerOf, SAVE_CONFIG_FLAG, VALIDATE_FLAG } from './create/generator.ts'
 
-/** The notes of who owns which field are for nobody to edit, whatever --show-managed-fields says of what is printed. */
+/** managedFields is always hidden from the editor, regardless of --show-managed-fields. */
 const shownObject = (object: TreeMap): TreeMap => {
   const metadata = treeAt(object, 'metadata')
   return isMap(metadata) ? { ...object, metadata: withoutKey(metadata, 'managedFields') } : object
@@ -36,7 +36,7 @@ const shownObject = (object: TreeMap): TreeMap => {
 
 const FORMATS = ['json', 'kyaml', 'yaml']
 
-/** The objects as they are, through the door that --subresource names. */
+/** Fetches the live objects, through the subresource if --subresource is set. */
 function targetsOf({ args, flags, session }: Invocation): readonly Target[] | Refusal {
   const plan = planTargets(session, {
     args,
@@ -70,11 +70,9 @@ function run(invocation: Invocation): Ending {
   return openEditor(invocation, objects, aboutTarget(first), { targets })
 }
 
-// ---- what was saved ----
-
 interface Sent {
   readonly reasons: Reason[]
-  /** Patches that may succeed another time. */
+  /** The number of patches that failed with a retryable error. */
   retryable: number
   missing: number
 }
@@ -84,7 +82,7 @@ const details = (refusal: Refusal): readonly string[] =>
     ? (refusal.status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
     : []
 
-/** Says what a server has against an edit, and remembers what may come of it. */
+/** Prints the server's error for an edit and records it in the results. */
 function note(invocation: Invocation, target: Target, refusal: Refusal, sent: Sent): void {
   const about = aboutTarget(target)
   const say = (text: string): void => complain(invocation.session, `error: ${about} ${text}\n`)

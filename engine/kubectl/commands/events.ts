@@ -1,5 +1,5 @@
 /**
- * `kubectl events`: what has lately happened, the oldest first.
+ * `kubectl events`: lists or watches Events, oldest first.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/events
  */
@@ -30,7 +30,7 @@ function selectorFor({ flags, session }: Invocation): string | undefined | Refus
   return `involvedObject.kind=${resource.kind},involvedObject.apiVersion=${groupVersion(resource)},involvedObject.name=${parts[1]}`
 }
 
-/** Some times hold fractions of a second: without the last letter they compare as texts. */
+/** Drops the trailing `Z` so that timestamps with and without fractional seconds compare as strings. */
 const timeOf = (event: TreeMap): string =>
   (textAt(event, 'series', 'lastObservedTime') || textAt(event, 'lastTimestamp') || textAt(event, 'eventTime')).slice(
     0,
@@ -117,7 +117,6 @@ function run(invocation: Invocation): Ending {
   return undefined
 }
 
-/** The most used come first. */
 const FORMATS = [
   ...['json', 'yaml', 'kyaml', 'name', 'go-template', 'go-template-file', 'template', 'templatefile'],
   ...['jsonpath', 'jsonpath-as-json', 'jsonpath-file'],

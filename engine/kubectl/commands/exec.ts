@@ -1,5 +1,5 @@
 /**
- * `kubectl exec`: runs a command in a container. With -i -t it stays connected, and what is typed goes on to it.
+ * `kubectl exec`: runs a command in a container. With -i and -t it keeps an interactive session open.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/exec
  */

@@ -1,5 +1,5 @@
 /**
- * `kubectl explain`: what a kind and its fields are for, as the server's own description of its types says.
+ * `kubectl explain`: prints the documentation of a kind or field from the server's OpenAPI schema.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/explain, pkg/explain
  */
@@ -22,13 +22,13 @@ import { documentAddress, openapiDocument, openapiIndex, openapiWhole } from '..
 import { isRefusal, type Refusal, refuse, refuseBare } from '../refusal.ts'
 import { type Session, say } from '../session.ts'
 
-/** A kind, and the way from it to the field that is meant. */
+/** A resource and a field path within it. */
 interface Subject {
   readonly resource: Resource
   readonly path: readonly string[]
 }
 
-/** `pods.spec.containers`; a type may carry its group, `deployments.apps.spec`. */
+/** Parses `pods.spec.containers`. The resource can include its group, as in `deployments.apps.spec`. */
 function subjectIn(resources: readonly Resource[], text: string): Subject | undefined {
   const [name = '', ...path] = text.split('.')
   const first = findResource(resources, name)
@@ -61,7 +61,7 @@ function subjectOf(session: Session, asked: string): Subject | Refusal {
   )
 }
 
-/** Which kind a resource holds is said at the places where it is served. */
+/** Finds a resource's GroupVersionKind from the operations of its OpenAPI paths. */
 function kindServed(document: unknown, { group, version, plural }: Resource): TreeMap | undefined {
   const root = group ? `/apis/${group}/${version}` : `/api/${version}`
   for (const place of [
@@ -90,7 +90,7 @@ function schemaOf(document: unknown, kind: TreeMap): Schema | undefined {
 const headText = ({ group, kind, version }: TreeMap): string =>
   `${group ? `GROUP:      ${group}\n` : ''}KIND:       ${kind}\nVERSION:    ${version}\n\n`
 
-/** Follows the path; a field that is not there is told by the last name of the path. */
+/** Renders the field at a path. As upstream, the error for a missing field names the last segment. */
 function explained(root: Schema, path: readonly string[], recursive: boolean): string | Refusal {
   let schema: Schema | undefined = root
   for (const name of path) {

@@ -1,5 +1,5 @@
 /**
- * `kubectl expose`: a Service for what is running already; its selector and ports are read from the object.
+ * `kubectl expose`: creates a Service whose selector and ports are taken from an existing object.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/expose, pkg/polymorphichelpers
  */
@@ -21,7 +21,7 @@ const EXPOSABLE = ['ReplicationController', 'Service', 'Pod', 'Deployment', 'Rep
 const kindName = ({ resource }: Target): string =>
   resource.group ? `${resource.kind}.${resource.group}` : resource.kind
 
-/** The labels by which the object finds its Pods. */
+/** The object's Pod selector, as a label map. */
 function selectorOf({ object }: Target): TreeMap | Refusal {
   const kind = String(object.kind)
   const labels = treeAt(object, 'metadata', 'labels')

@@ -1,5 +1,5 @@
 /**
- * `kubectl get`: one object or many, as a table or in full; with -w, what changes from then on.
+ * `kubectl get`: prints objects as a table or in a structured format, and watches them with -w.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/get
  */
@@ -59,7 +59,7 @@ const GET_FORMATS = [...OUTPUT_FORMATS, ...COLUMN_FORMATS, 'wide']
 const isHumanReadable = ({ flags }: Invocation): boolean =>
   (flags.text('output') === '' && flags.text('template') === '') || flags.text('output') === 'wide'
 
-/** What one answer of the server holds, with the type it is of. */
+/** One server response (an object, a list or a Table) and its resource type. */
 interface Answer {
   readonly resource: Resource
   readonly object: TreeMap
@@ -98,8 +98,6 @@ function collect(invocation: Invocation, plan: Plan): Answers {
   return { answers, refusals, single: plan.is === 'targets' && plan.single }
 }
 
-// ---- tables ----------------------------------------------------------------------------------------
-
 function tableOptions({ flags }: Invocation, resource: Resource, withKind: boolean): TableOptions {
   const kind = resource.group ? `${resource.singular}.${resource.group}` : resource.singular
   return {
@@ -124,7 +122,7 @@ function columnsOf(invocation: Invocation, { resource, object }: Answer, options
     : plainColumns(objects, options, invocation.session.client.nowUnix)
 }
 
-/** Neighbours of one type share a table. */
+/** Consecutive results of the same resource type share a table. */
 function groupByType(answers: readonly Answer[]): readonly (readonly Answer[])[] {
   const groups: Answer[][] = []
   for (const answer of answers) {
@@ -159,7 +157,7 @@ function sortAnswers(invocation: Invocation, answers: readonly Answer[]): readon
   if (answers.every(({ object }) => isTable(object))) {
     const sorted: Answer[] = []
     for (const answer of answers) {
-      // A table that lacks the field is passed over without a word; one of unsortable values ends everything.
+      // A table that lacks the field is skipped silently. Unsortable values abort the command.
       const table = sortTable(invocation, answer.object, field)
       if (!isRefusal(table)) sorted.push({ ...answer, object: table })
       else if (table.by === 'silence') return table
@@ -190,8 +188,6 @@ function printTables(invocation: Invocation, { answers, refusals }: Answers): En
   }
   return aggregate(refusals)
 }
-
-// ---- in full ---------------------------------------------------------------------------------------
 
 function customColumns({ flags, session }: Invocation): readonly CustomColumn[] | Refusal {
   const [format, argument] = splitOutput(flags.text('output'), flags.text('template'))
@@ -256,17 +252,15 @@ function printInFull(invocation: Invocation, { answers, refusals, single }: Answ
   return severalRefusals(refusal ? [refusal] : refusals)
 }
 
-// ---- watching --------------------------------------------------------------------------------------
-
-/** How the printed events look: one line a change, columns as wide as they ever were. */
+/** The state of a watch. Column widths only grow from one event to the next. */
 interface Watched {
   readonly place: WatchPlace
   readonly resource: Resource
   readonly widths: readonly number[]
   readonly headers: string
-  /** When the request ends. */
+  /** The deadline from --request-timeout. */
   readonly until?: number
-  /** The first event of a watch on one object repeats what has been printed. */
+  /** The first event of a single-object watch repeats the object that was already printed. */
   readonly skipFirst: boolean
 }
 
@@ -299,7 +293,7 @@ function printWatched(invocation: Invocation, watched: Watched, type: string, ob
   return { ...watched, widths, headers: columns.rows.length === 0 ? watched.headers : headers }
 }
 
-/** The last column's header line is not remembered by the server: later tables carry no definitions. */
+/** The server sends column definitions only in the first Table of a watch, so they are restored here. */
 function withDefinitions(object: TreeMap, place: WatchPlace): TreeMap {
   if (!isTable(object) || (isList(object.columnDefinitions) && object.columnDefinitions.length > 0)) return object
   return { ...object, columnDefinitions: place.definitions ?? [] }
@@ -345,7 +339,7 @@ function startWatching(invocation: Invocation, plan: Plan): Ending {
   return goOnWatching(invocation, watched)
 }
 
-/** How long the server may take: with --request-timeout a watch ends, too. */
+/** The value of --request-timeout, which also ends a watch. */
 function patience({ flags }: Invocation): number {
   const text = flags.text('request-timeout')
   const parsed = /^\d+$/.test(text) ? Number(text) * 1000 : parseDuration(text)
@@ -370,8 +364,6 @@ function goOnWatching(invocation: Invocation, before: Watched): Ending {
   const until = before.until ?? now + patience(invocation)
   return now >= until ? undefined : goOn({ watched: { ...watched, until } }, Math.min(1000, until - now))
 }
-
-// ---- the command -----------------------------------------------------------------------------------
 
 function problemWith({ args, flags, path, session }: Invocation): Refusal | undefined {
   const output = flags.text('output')

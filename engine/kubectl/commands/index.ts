@@ -1,4 +1,4 @@
-/** All commands, in the order in which help groups them and suggestions are made. */
+/** The top-level kubectl commands, in the order that help and suggestions use. */
 import type { Command } from '../command.ts'
 import { alphaCommand } from './alpha.ts'
 import { annotateCommand } from './annotate.ts'

@@ -1,4 +1,8 @@
-/** `kubectl kuberc`: shows and changes the preferences of kubectl itself. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/kuberc */
+/**
+ * `kubectl kuberc`: views and edits the kuberc preferences file.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/kuberc
+ */
 import { goJsonOf } from '../../std/go-value.ts'
 import type { TreeMap } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
@@ -19,7 +23,7 @@ function stored(invocation: Invocation): Preferences | undefined {
   return text === undefined ? undefined : readPreferences(String(text))?.said
 }
 
-/** As Go writes the structures. */
+/** Serializes options in Go's field order and omits an empty list. */
 const written = ({ options = [] }: PreferredDefaults) =>
   options.length > 0 && { options: options.map(({ name, default: value }) => ({ name, default: value })) }
 
@@ -70,7 +74,7 @@ const optionsOf = ({ flags }: Invocation): PreferredDefaults['options'] =>
     return { name: text.slice(0, at), default: text.slice(at + 1) }
   })
 
-/** The list with an entry in the place of the one that is the same, or at its end. */
+/** Replaces the matching entry, or appends the entry if none matches. */
 const placed = <T>(list: readonly T[], entry: T, isSame: (other: T) => boolean): readonly T[] =>
   list.some(isSame) ? list.map((other) => (isSame(other) ? entry : other)) : [...list, entry]
 

@@ -1,4 +1,8 @@
-/** `kubectl kustomize`: prints what a kustomization builds. Left out: functions in containers; their flags change nothing here. */
+/**
+ * `kubectl kustomize`: builds a kustomization and prints the result.
+ *
+ * Left out: containerized KRM functions. Their flags are accepted and ignored.
+ */
 import { type TreeMap, treeAt } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Command, Ending, Invocation } from '../command.ts'
@@ -47,7 +51,7 @@ function fileNameOf(object: TreeMap): string {
   return `${apiVersion!.replace('/', '_')}_${kind}_${name}.yaml`.toLowerCase()
 }
 
-/** Into one file, or each into its own if there is such a directory. */
+/** Writes one file, or one file per object if the output path is a directory. */
 function written({ client }: Session, output: string, objects: readonly TreeMap[]): Ending {
   const path = absolutePath(client, output)
   if (client.files.list(path))

@@ -1,5 +1,5 @@
 /**
- * `kubectl logs`: what containers have printed; with -f, what they print from now on.
+ * `kubectl logs`: prints container logs, and streams them with -f.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/logs, pkg/polymorphichelpers/logsforobject.go
  */
@@ -31,16 +31,16 @@ import { findObjects, namespaceOf } from '../targets.ts'
 const EXPECTED =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
 
-/** One container whose log is read, and how much of it was shown. */
+/** The log stream of one container. `shown` is the number of characters already printed. */
 interface Stream {
   readonly path: string
   readonly container: string
   /** `[pod/web/main] `, put before each line. */
   readonly prefix: string
   readonly shown: number
-  /** Something came, if only a beginning without a word. */
+  /** A request has succeeded, even if the log was empty. */
   readonly isOpen?: true
-  /** When it is tried again, and when that is given up. */
+  /** The time of the next retry, and the deadline. */
   readonly retry?: { readonly at: number; readonly until: number }
   readonly done?: true
 }
@@ -77,7 +77,7 @@ function problemWith({ args, flags, path }: Invocation): Refusal | undefined {
   return time && 'problem' in time ? refuse(time.problem) : undefined
 }
 
-/** Refusals that only an answer of the server could bring out of place. */
+/** Checks that upstream runs after fetching the Pods, so server errors take precedence. */
 function lateProblem({ args, flags }: Invocation): Refusal | undefined {
   const container = flags.text('container') || args[1]
   if (flags.number('since') > 0 && flags.text('since-time'))
@@ -91,7 +91,7 @@ function lateProblem({ args, flags }: Invocation): Refusal | undefined {
   return flags.number('tail') < -1 ? refuse('--tail must be greater than or equal to -1') : undefined
 }
 
-/** Names of all containers, those that begin first at the front. */
+/** The names of the init, regular and ephemeral containers, in that order. */
 const everyContainer = (pod: TreeMap): readonly string[] => [
   ...initContainerNames(pod),
   ...containerNames(pod),
@@ -116,7 +116,6 @@ function streamsOf(invocation: Invocation, pod: TreeMap): readonly Stream[] | Re
   return [stream(container)]
 }
 
-/** The Pods whose logs are meant. */
 function podsMeant(invocation: Invocation): readonly TreeMap[] | Refusal {
   const { args, flags, session } = invocation
   const selector = flags.text('selector')
@@ -144,7 +143,7 @@ function podsBehind({ flags, session }: Invocation, object: TreeMap): readonly T
   const read = flags.on('all-pods') ? podsOf : somePodsOf
   const first = read(session, namespaceOf(session), selector)
   if (isRefusal(first)) return first
-  // Whoever wants all of them asks again when one is there.
+  // With --all-pods, upstream lists the Pods again once one exists.
   const pods = flags.on('all-pods') && first.length > 0 ? podsOf(session, namespaceOf(session), selector) : first
   if (isRefusal(pods)) return pods
   const sorted = [...pods].sort(compareActivePods)
@@ -158,7 +157,7 @@ function podsBehind({ flags, session }: Invocation, object: TreeMap): readonly T
 const prefixed = (text: string, prefix: string): string =>
   prefix === '' ? text : text.replace(/[^\n]*\n|[^\n]+$/g, (line) => prefix + line)
 
-/** Whoever follows a log waits for it to begin, and is told each second why it does not. */
+/** With --follow, a log that is not available yet is retried every second, and the error is printed each time. */
 function retried({ flags, session }: Invocation, stream: Stream, why: string): Stream | Refusal {
   const { now } = session.client
   const until = stream.retry?.until ?? now + flags.number('pod-running-timeout')
@@ -166,7 +165,7 @@ function retried({ flags, session }: Invocation, stream: Stream, why: string): S
   return now >= until ? refuse('context deadline exceeded') : { ...stream, retry: { at: now + 1000, until } }
 }
 
-/** Prints what is new in a stream. */
+/** Prints the part of a log that has not been printed yet. */
 function readStream(invocation: Invocation, stream: Stream, selecting: boolean): Stream | Refusal {
   const { flags, session } = invocation
   if (stream.retry && session.client.now < stream.retry.at) return stream

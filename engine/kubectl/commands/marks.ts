@@ -1,6 +1,6 @@
 /**
- * Labels and annotations are set and removed alike: `KEY=VALUE` sets, `KEY-` removes, and what has another value already is only
- * replaced when asked. The two commands say in their own words what is particular to them.
+ * The shared implementation of `kubectl label` and `kubectl annotate`. `KEY=VALUE` sets a key, `KEY-` removes it, and
+ * changing an existing value requires --overwrite.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/{label,annotate}
  */
@@ -28,20 +28,19 @@ export interface Marks {
   readonly verb: 'label' | 'annotate'
   readonly noun: 'label' | 'annotation'
   readonly field: 'labels' | 'annotations'
-  /** The file that a message takes as its example. */
+  /** The file name used in example messages. */
   readonly exampleFile: string
   readonly parse: (pairs: readonly string[]) => Changes | Refusal
-  /** Why these may not be replaced without --overwrite. */
+  /** Returns an error if a key already has a different value. Skipped with --overwrite. */
   readonly taken: (marks: TreeMap, set: Changes['set']) => Refusal | undefined
-  /** What is said to have happened; undefined when nothing has, so that nothing is sent. */
+  /** The operation to print, such as `labeled`. Undefined if nothing changes; no patch is sent then. */
   readonly deed: (marks: TreeMap, changes: Changes) => string | undefined
-  /** With -o yaml all objects are one stream of documents; else each is a stream of its own. */
+  /** All objects share one printer, so -o yaml separates them as documents. */
   readonly isOneStream?: true
-  /** What is said of keys that were to be removed and are not there. */
+  /** The message for a key to remove that does not exist. */
   readonly missing?: (key: string) => string
 }
 
-/** One command line, understood. */
 interface Task {
   readonly invocation: Invocation
   readonly marks: Marks
@@ -152,7 +151,7 @@ function run(marks: Marks, invocation: Invocation): Ending {
   const plan = planTargets(session, {
     args: split.resources,
     ...filesOf(flags),
-    // Among files nothing is selected.
+    // Selectors do not apply with --local.
     ...(!local && { labelSelector: flags.text('selector'), fieldSelector: flags.text('field-selector') }),
     typeMeansAll: flags.on('all'),
     allNamespaces: flags.on('all-namespaces'),

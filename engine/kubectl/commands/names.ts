@@ -1,4 +1,4 @@
-/** The names of kubectl's own commands, for those that must know them without being one another. */
+/** The names of the built-in commands, for modules that cannot import the command tree without a cycle. */
 export const OWN_NAMES: readonly string[] = [
   'create',
   'expose',

@@ -1,5 +1,5 @@
 /**
- * `kubectl cordon` and `uncordon`: takes a node out of use and gives it back.
+ * `kubectl cordon` and `uncordon`: mark a Node as unschedulable or schedulable.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/drain
  */
@@ -28,7 +28,7 @@ export function nodesMeant({ args, flags, path, session }: Invocation, verb: str
   return targets
 }
 
-/** Marks a node, unless it is so already. */
+/** Patches spec.unschedulable unless it already has the desired value. */
 export function mark(
   { session }: Invocation,
   node: Target,

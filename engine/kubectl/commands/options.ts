@@ -1,4 +1,4 @@
-/** `kubectl options`: the flags of every command. */
+/** `kubectl options`: lists the global flags. */
 import type { Command } from '../command.ts'
 import { globalOptionsText } from '../help.ts'
 import { say } from '../session.ts'

@@ -1,4 +1,4 @@
-/** `kubectl patch`: changes fields of an object by a patch of one of three kinds. */
+/** `kubectl patch`: updates an object with a strategic merge patch, a JSON merge patch or a JSON patch. */
 import { goQuote } from '../../std/go-text.ts'
 import { sameTree, type Tree, type TreeMap } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
@@ -40,7 +40,7 @@ function problemWith({ args, flags }: Invocation, dryRun: DryRun): Refusal | und
     : refuse(`--type must be one of [json merge strategic], not ${goQuote(type)}`)
 }
 
-/** The object that the patch leads to, on the server or here. */
+/** Returns the patched object. With --local or a client dry run, the patch is applied locally. */
 function patchOne(
   { flags, session }: Invocation,
   target: Target,

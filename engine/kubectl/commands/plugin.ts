@@ -1,4 +1,8 @@
-/** `kubectl plugin`: programs on the PATH whose names begin with `kubectl-`. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/plugin */
+/**
+ * `kubectl plugin list`: lists the executables on the PATH whose names start with `kubectl-`.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/plugin
+ */
 import { goQuote } from '../../std/go-text.ts'
 import type { Command, Ending, Invocation } from '../command.ts'
 import { baseName } from '../paths.ts'
@@ -8,7 +12,7 @@ import { OWN_NAMES } from './names.ts'
 
 const ALLOWED_BELOW = ['create']
 
-/** A plugin that stands where a command already is: it is never run. */
+/** Returns a warning if a built-in command shadows the plugin, which then never runs. */
 function overwritten(path: string): string | undefined {
   const [, ...words] = baseName(path).split('-')
   const known = OWN_NAMES.includes(words[0]!) && (words.length === 1 || ALLOWED_BELOW.includes(words[0]!))

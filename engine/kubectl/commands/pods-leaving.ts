@@ -1,5 +1,5 @@
 /**
- * Which Pods of a node go when it is drained, and which keep it from being drained.
+ * The filters that decide which Pods `kubectl drain` evicts, which it skips, and which block the drain.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/drain/filters.go
  */
@@ -15,7 +15,7 @@ const textAt = (object: TreeMap, ...path: string[]): string => {
   return typeof value === 'string' ? value : ''
 }
 
-/** Whether a Pod goes, and what is said about it. */
+/** Whether a Pod is evicted (`go`), with any warning or error. */
 interface Sorted {
   readonly go: boolean
   readonly warning?: string
@@ -51,7 +51,7 @@ function sortDaemon({ flags, session }: Invocation, pod: TreeMap, owner: TreeMap
     : { go: false, error: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' }
 }
 
-/** The first reason for which a Pod stays, or a warning about its going. */
+/** Runs the filters in order: deleted, DaemonSet, mirror Pod, local storage, unreplicated. */
 function sortPod(invocation: Invocation, pod: TreeMap): Sorted {
   const { flags } = invocation
   const deleted = treeAt(pod, 'metadata', 'deletionTimestamp') !== undefined

@@ -1,9 +1,9 @@
 /**
- * `kubectl port-forward`: ports of this computer that lead into a Pod, past every Service and every rule of the network. What is forwarded
- * is part of the running command, where whoever connects to a local port finds it.
+ * `kubectl port-forward`: forwards local ports to a Pod, bypassing Services and NetworkPolicies. The forwards are
+ * stored in the running command's state, where connections to a local port look them up.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/portforward
- * Left out: a line for each connection; --address changes only what is printed.
+ * Left out: the "Handling connection" lines; --address has no effect.
  */
 import { goQuote } from '../../std/go-text.ts'
 import { isList, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
@@ -16,7 +16,7 @@ import { isRefusal, type Refusal, refuse, refusedByServer, usageRefusal } from '
 import { ACCEPT_TYPED, ask, type Session, say, send, statusOf } from '../session.ts'
 import { findObjects, namespaceOf } from '../targets.ts'
 
-/** A port of this computer, and where it leads. */
+/** A local port and the Pod port that it is forwarded to. */
 export interface Forward {
   readonly local: number
   readonly namespace: string
@@ -24,7 +24,7 @@ export interface Forward {
   readonly port: number
 }
 
-/** What was asked for: `8080:80`, `8080`, `:80`, `8080:http`. */
+/** A port argument: `8080:80`, `8080`, `:80` or `8080:http`. */
 interface PortPair {
   readonly local: string
   readonly remote: string
@@ -44,7 +44,7 @@ const containerPorts = (pod: TreeMap): readonly Tree[] =>
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text)
 
-/** A port of the Pod by number or by name. */
+/** Resolves a named container port to its number. */
 function podPort(pod: TreeMap, port: string): string | Refusal {
   if (isNumber(port)) return port
   const named = containerPorts(pod).find((one) => treeAt(one, 'name') === port)
@@ -54,7 +54,7 @@ function podPort(pod: TreeMap, port: string): string | Refusal {
     : String(treeAt(named, 'containerPort'))
 }
 
-/** A Service says which port of its Pods it means; the local one stays the Service's. */
+/** Translates a Service port to its target port. The local port defaults to the Service port. */
 function servicePair(service: TreeMap, pod: TreeMap, { local, remote }: PortPair): PortPair | Refusal {
   const ports = items(treeAt(service, 'spec', 'ports'))
   const found = ports.find((port) => String(treeAt(port, isNumber(remote) ? 'port' : 'name')) === remote)
@@ -95,7 +95,7 @@ function forwardOf(session: Session, pod: TreeMap, { local, remote }: PortPair):
 
 const podPath = (namespace: string, name: string): string => `/api/v1/namespaces/${namespace}/pods/${name}`
 
-/** The Pod as it is now must run. */
+/** Fetches the Pod again and requires it to be Running. */
 function idleProblem(session: Session, path: string): Refusal | undefined {
   const pod = ask(session, { method: 'GET', path, accept: ACCEPT_TYPED })
   if (isRefusal(pod)) return pod
@@ -105,7 +105,7 @@ function idleProblem(session: Session, path: string): Refusal | undefined {
     : refuse(`unable to forward port because pod is not running. Current status=${String(phase)}`)
 }
 
-/** The server connects to the Pod's kubelet. */
+/** Opens the stream through the API server to the Pod's kubelet. */
 function connect(session: Session, path: string): Refusal | undefined {
   const answer = send(session, { method: 'POST', path: `${path}/portforward`, streams: true, body: {} })
   if (isRefusal(answer) || answer.code < 400) return isRefusal(answer) ? answer : undefined

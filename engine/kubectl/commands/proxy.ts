@@ -1,9 +1,9 @@
 /**
- * `kubectl proxy`: a port of this computer behind which the API server answers everybody as whoever runs the command. What it lets through is part
- * of the running command, where whoever connects to the port finds it.
+ * `kubectl proxy`: serves the API on a local port and authenticates every request with the user's credentials. The
+ * filter rules are stored in the running command's state, where connections to the port look them up.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/{cmd/proxy,proxy}
- * Left out: files beside the API (--www), sockets (--unix-socket); --address changes only what is printed.
+ * Left out: static files (--www) and Unix sockets (--unix-socket); --address changes only the printed message.
  */
 import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import type { Credentials } from '../client.ts'
@@ -14,7 +14,7 @@ import { anyPort, stay } from '../local-port.ts'
 import { fallSilent, isRefusal, type Refusal, refuse } from '../refusal.ts'
 import { say } from '../session.ts'
 
-/** A port of this computer behind which the API server is, and what passes. */
+/** A local port that proxies to the API server, with its accept and reject patterns. */
 export interface ApiPort {
   readonly local: number
   readonly credentials: Credentials
@@ -32,13 +32,15 @@ const ANY = ['']
 
 const FILTERS = ['accept-hosts', 'accept-paths', 'reject-paths', 'reject-methods']
 
-/** What is wrong with one of the patterns, in Go's words. */
+/** The Go regexp error of the first invalid filter pattern. */
 const patternProblem = ({ flags }: Invocation): string | undefined =>
   FILTERS.flatMap((name) => patterns(flags.text(name)))
     .map((pattern) => goPattern(pattern))
     .flatMap((read) => (read instanceof RegExp ? [] : [read.problem]))[0]
 
-/** Real ones have more behind their port than the API server. A directory that is not there is only complained of. */
+/**
+ * Rejects --www and --unix-socket, which are not simulated. As upstream, a missing --www directory is only a warning.
+ */
 function notBehindPort({ session, flags }: Pick<Invocation, 'session' | 'flags'>): Refusal | undefined {
   const directory = flags.text('www')
   const isMissing = directory !== '' && !session.client.files.list(directory)

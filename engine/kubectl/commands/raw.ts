@@ -1,5 +1,6 @@
 /**
- * `--raw`: a path of the API asked for as it is, and its answer shown as it comes. A watch is answered line by line, until its time is over.
+ * `--raw`: sends a request to a literal API path and prints the response body. A watch prints one event per line until
+ * it times out.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/rawhttp
  */
@@ -27,7 +28,7 @@ const splitUrl = (url: string): readonly [string, Record<string, string>] => {
   return [path, Object.fromEntries(pairs)]
 }
 
-/** What the server writes with indentation, and without a last line break. */
+/** The paths whose responses the server indents and sends without a trailing newline. */
 const INDENTED = ['/', '/version']
 
 function textOf(path: string, body: unknown): string {
@@ -51,13 +52,12 @@ export function rawRequest({ session }: Invocation, method: Question['method'], 
   return undefined
 }
 
-/** A watch that runs on. */
 export interface RawWatch {
   readonly place: WatchPlace
   readonly until: Millis
 }
 
-/** The server ends a watch after half an hour at the earliest. */
+/** The API server's minimum watch timeout. */
 const LONGEST = minutes(30)
 
 function watchRaw(invocation: Invocation, path: string, query: Readonly<Record<string, string>>): Ending {
@@ -67,7 +67,7 @@ function watchRaw(invocation: Invocation, path: string, query: Readonly<Record<s
   return followRaw(invocation, { place, until: invocation.session.client.now + lasts })
 }
 
-/** Tells what has happened since. Who begins without a version is told first what there is. */
+/** Prints the new events. A watch without a resourceVersion starts with the existing objects. */
 export function followRaw({ session }: Invocation, { place, until }: RawWatch): Ending {
   const begins = place.resourceVersion === '' ? FIRST : {}
   const news = watchOn(session, { ...place, query: { ...place.query, ...begins } })
@@ -86,7 +86,7 @@ export function getRaw(invocation: Invocation, url: string): Ending {
   return /^(1|true)$/.test(query.watch ?? '') ? watchRaw(invocation, path, query) : rawRequest(invocation, 'GET', url)
 }
 
-/** What may not stand beside --raw. */
+/** Rejects flags that conflict with --raw. */
 function rawProblem({ flags }: Invocation): string | undefined {
   const [raw, files] = [flags.text('raw'), flags.list('filename')]
   if (files.length !== 1) return '--raw can only use a single local file or stdin'
@@ -100,7 +100,7 @@ function rawProblem({ flags }: Invocation): string | undefined {
 const urlProblem = (url: string): string | undefined =>
   url.startsWith('/') ? undefined : `--raw must be a valid URL path: parse ${goQuote(url)}: invalid URI for request`
 
-/** Sends a file as it is; what is no JSON is the server's to refuse. */
+/** Sends a file as the body. Invalid JSON is left for the server to reject. */
 export function rawWithFile(invocation: Invocation, method: Question['method']): Ending {
   const { flags, session } = invocation
   const problem = rawProblem(invocation)

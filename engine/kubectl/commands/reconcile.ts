@@ -1,9 +1,10 @@
 /**
- * `kubectl auth reconcile`: what a file grants is added to the roles and bindings that are there, whatever else they grant; and with it goes the
- * namespace that they need.
+ * `kubectl auth reconcile`: adds missing rules and subjects to RBAC roles and bindings, keeps extra ones by default,
+ * and creates missing namespaces.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/auth/reconcile.go, component-helpers/auth/rbac/{reconciliation,validation}
- * Left out: the panic with which v1.36.3 ends when one of several objects is refused: the refusal is told instead.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/auth/reconcile.go,
+ * component-helpers/auth/rbac/{reconciliation,validation}
+ * Left out: the panic in v1.36.3 when the server rejects one of several objects. The error is printed instead.
  */
 import { goValue } from '../../std/go-value.ts'
 import { sameTree, type Tree, type TreeMap, withoutKey } from '../../std/tree.ts'
@@ -15,8 +16,6 @@ import { ACCEPT_TYPED, ask, complain, type Question, type Session } from '../ses
 import { FILENAME_FLAGS, filesOf, nameAt, planTargets } from '../targets.ts'
 import { filenameProblem } from './apply.ts'
 
-// ---- rules ----
-
 type Rule = Readonly<Record<(typeof RULE_FIELDS)[number], readonly string[]>>
 
 const RULE_FIELDS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const
@@ -27,7 +26,7 @@ const ruleOf = (written: TreeMap): Rule =>
 const each = (values: readonly string[]): readonly (readonly string[])[] =>
   values.length === 0 ? [[]] : values.map((one) => [one])
 
-/** One verb on one thing each. */
+/** Splits a rule into rules with one verb and one resource or URL each. */
 const partsOf = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Rule): readonly Rule[] => [
   ...apiGroups.flatMap((group) =>
     resources.flatMap((resource) =>
@@ -75,13 +74,11 @@ const writtenRule = (rule: Rule): TreeMap =>
 const ruleText = (rule: Rule): string =>
   `{Verbs:${goValue(rule.verbs)} APIGroups:${goValue(rule.apiGroups)} Resources:${goValue(rule.resources)} ResourceNames:${goValue(rule.resourceNames)} NonResourceURLs:${goValue(rule.nonResourceURLs)}}`
 
-// ---- what is to be done ----
-
 interface Outcome {
   readonly does: 'none' | 'create' | 'update' | 'recreate'
   readonly object: TreeMap
   readonly isProtected: boolean
-  /** What was added, and what there is beyond the file, as they are told. */
+  /** The missing and the extra rules or subjects, formatted for the report. */
   readonly missing: readonly string[]
   readonly extra: readonly string[]
 }
@@ -92,7 +89,7 @@ interface Wish {
   readonly removesExtra: boolean
 }
 
-/** Labels and annotations of the file are added; those that are there win. */
+/** Merges the manifest's labels and annotations. Existing values take precedence. */
 function withMarks({ expected, existing }: Wish): TreeMap {
   const marks = (['labels', 'annotations'] as const).flatMap((name) => {
     const all = { ...mapAt(expected, 'metadata', name), ...mapAt(existing, 'metadata', name) }
@@ -101,7 +98,7 @@ function withMarks({ expected, existing }: Wish): TreeMap {
   return { ...existing, metadata: { ...mapAt(existing, 'metadata'), ...Object.fromEntries(marks) } }
 }
 
-/** A list of the file and what is there, together or one for the other. */
+/** Appends the missing items to a list, or replaces the list when extras are to be removed. */
 function joined(wish: Wish, field: string, missing: readonly Tree[], extra: readonly Tree[]): TreeMap {
   const { expected, existing, removesExtra } = wish
   const marked = withMarks(wish)
@@ -114,7 +111,7 @@ const SELECTORS = 'clusterRoleSelectors'
 const lacking = (held: readonly TreeMap[], asked: readonly TreeMap[]): readonly TreeMap[] =>
   asked.filter((one) => !held.some((other) => sameTree(one, other)))
 
-/** A role that gathers the rules of others gathers them by the selectors of both. */
+/** Merges the clusterRoleSelectors of an aggregated ClusterRole. */
 function withGathering(role: TreeMap, { expected, existing, removesExtra }: Wish): TreeMap {
   const [asked, held] = [listAt(expected, 'aggregationRule', SELECTORS), listAt(existing, 'aggregationRule', SELECTORS)]
   if (!expected.aggregationRule) return existing.aggregationRule ? withoutKey(role, 'aggregationRule') : role
@@ -149,8 +146,6 @@ function reconciledBinding(wish: Wish): Outcome {
   return outcomeOf(wish, joined(wish, 'subjects', missing, extra), missing.map(subjectText), extra.map(subjectText))
 }
 
-// ---- requests ----
-
 const GROUP = 'rbac.authorization.k8s.io'
 
 const PLURALS: Readonly<Record<string, string>> = {
@@ -164,7 +159,7 @@ const isBinding = (object: TreeMap): boolean => textAt(object, 'kind').endsWith(
 
 const isOfCluster = (object: TreeMap): boolean => textAt(object, 'kind').startsWith('Cluster')
 
-/** Nobody fills in the namespace: where the file says none, the path has none. */
+/** The namespace is not defaulted: if the manifest has none, neither does the path. */
 function collectionOf(object: TreeMap): string {
   const namespace = isOfCluster(object) ? '' : textAt(object, 'metadata', 'namespace')
   return `/apis/${GROUP}/v1${namespace ? `/namespaces/${namespace}` : ''}/${PLURALS[textAt(object, 'kind')]}`
@@ -176,7 +171,9 @@ const send = (session: Session, method: Question['method'], path: string, body?:
 const isOneOf = (refusal: Refusal, ...reasons: readonly string[]): boolean =>
   refusal.by === 'server' && reasons.includes(refusal.status.reason ?? '')
 
-/** Who may not look for the namespace, or make it, may still be allowed to write roles in it. */
+/**
+ * Creates the namespace if needed. Forbidden is ignored, because the user may still be allowed to write roles in it.
+ */
 function namespaceProblem(session: Session, object: TreeMap): Refusal | undefined {
   if (isOfCluster(object)) return undefined
   const name = textAt(object, 'metadata', 'namespace')
@@ -205,8 +202,6 @@ function carriedOut(session: Session, { does, object }: Outcome, existing: TreeM
   if (does === 'recreate') return recreate(session, object, existing)
   return send(session, 'PUT', `${collectionOf(object)}/${nameAt(object)}`, object)
 }
-
-// ---- the command ----
 
 const REMOVING = { rules: 'remove-extra-permissions', subjects: 'remove-extra-subjects' } as const
 

@@ -1,5 +1,5 @@
 /**
- * `kubectl replace`: the object as the file has it; with --force, a new one in its place.
+ * `kubectl replace`: replaces objects with a PUT. With --force it deletes and recreates them.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/replace
  */
@@ -41,7 +41,7 @@ const queryOf = ({ flags }: Invocation, { dryRun, fieldValidation }: Replacing) 
   fieldValidation,
 })
 
-/** Without a resource version of its own, the object takes the present one. */
+/** If the manifest has no resourceVersion, the live object's is used. */
 function replaced(invocation: Invocation, target: Target, options: Replacing): TreeMap | Refusal {
   const { flags, session } = invocation
   const object = prepared(invocation, target)
@@ -110,12 +110,10 @@ function run(invocation: Invocation): Ending {
   return severalRefusals([...refusals, ...planned.refusals])
 }
 
-// ---- with force: delete, wait, create -------------------------------------------------------------------------
-
 interface Forcing {
   readonly left: readonly Target[]
   readonly until: Millis
-  /** What came over standard input, which can be read only once. */
+  /** Saved because standard input can be read only once. */
   readonly stdin: FileContent
 }
 
@@ -169,7 +167,7 @@ function awaitEnd(invocation: Invocation, { left, until, stdin }: Forcing): Endi
   return createNew({ ...invocation, session: { ...session, client: { ...session.client, stdin } } })
 }
 
-/** What is new has no version yet. */
+/** A create request must not set resourceVersion. */
 function withoutVersion(object: TreeMap): TreeMap {
   const { resourceVersion: _, ...metadata } = object.metadata as TreeMap
   return { ...object, metadata }

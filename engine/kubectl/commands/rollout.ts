@@ -1,4 +1,4 @@
-/** `kubectl rollout`: new versions of workloads, on their way and back. */
+/** `kubectl rollout`: the parent of the subcommands that manage workload rollouts. */
 import type { Command } from '../command.ts'
 import { rolloutPause, rolloutRestart, rolloutResume } from './rollout/change.ts'
 import { rolloutHistory } from './rollout/history.ts'

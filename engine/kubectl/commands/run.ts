@@ -1,8 +1,8 @@
 /**
- * `kubectl run`: one Pod from flags.
+ * `kubectl run`: creates a Pod from flags, and optionally attaches to it.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/run
- * Left out: --leave-stdin-open changes the Pod, but what is typed ends with the command anyway.
+ * Left out: --leave-stdin-open changes the Pod spec, but input still ends with the command.
  */
 import { mergePatch } from '../../api/merge-patch.ts'
 import { typedObject } from '../../api/typed.ts'
@@ -106,7 +106,7 @@ function podOf({ args, flags }: Invocation, labels: TreeMap): TreeMap | Refusal 
   })
 }
 
-/** The object with what --overrides says. */
+/** Applies the --overrides patch to a generated object. */
 export function overridden(object: TreeMap, overrides: string, kind: string): TreeMap | Refusal {
   if (overrides === '') return object
   const parsed = parseYaml(overrides)
@@ -192,7 +192,7 @@ function attachmentTo({ args, flags, session }: Invocation): Attachment {
   }
 }
 
-/** How --rm deletes. Upstream has all of delete's flags here, most of them without a use. */
+/** The flags for --rm. Upstream registers all of delete's flags here, although most have no effect. */
 const DELETE_FLAGS: Flags = {
   cascade: { kind: 'string', default: 'background', alone: 'background', help: 'What --rm does with dependents.' },
   ...FILENAME_FLAGS('Has no effect on this command.'),

@@ -1,5 +1,5 @@
 /**
- * `kubectl scale`: how many Pods a controller is to keep.
+ * `kubectl scale`: sets the replica count of a workload through its scale subresource.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/scale, pkg/scale
  */
@@ -13,7 +13,7 @@ import { isRefusal, type Refusal, refuse, severalRefusals } from '../refusal.ts'
 import { ask, type Session } from '../session.ts'
 import { FILENAME_FLAGS, filesOf, findObjects, type Target, targetPath } from '../targets.ts'
 
-/** Scales only when what is there is what was expected. */
+/** Scales only if the --current-replicas and --resource-version preconditions hold. */
 function scaleChecked(
   { flags, session }: Invocation,
   target: Target,
@@ -76,7 +76,7 @@ function waitOn({ session }: Invocation, { paths, until }: Awaited): Ending {
     : goOn({ awaited: { paths: left, until } })
 }
 
-/** What is printed is what was found, with the new number in it where it was sent. */
+/** The object to print: the fetched one, with the new replica count unless this is a client dry run. */
 const scaledObject = ({ object }: Target, replicas: number, dryRun: DryRun): TreeMap =>
   dryRun === 'client' ? object : (withTreeAt(object, ['spec', 'replicas'], replicas) as TreeMap)
 

@@ -1,4 +1,4 @@
-/** `kubectl set`: changes of the few fields that people change most. */
+/** `kubectl set`: the parent of the subcommands that update common fields of existing objects. */
 import type { Command } from '../command.ts'
 import { setEnv } from './set/env.ts'
 import { setImage } from './set/image.ts'

@@ -1,5 +1,5 @@
 /**
- * `kubectl taint`: what keeps Pods away from nodes.
+ * `kubectl taint`: adds, updates and removes Node taints.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/taint
  */
@@ -18,7 +18,7 @@ import { fieldValidationOf, managerOf, VALIDATE_FLAG } from './create/generator.
 interface Taint {
   readonly key: string
   readonly value: string
-  /** Empty when a removal names all effects. */
+  /** Empty in a removal that matches all effects. */
   readonly effect: string
 }
 
@@ -38,7 +38,7 @@ function keyProblem(key: string): string | undefined {
         "name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 }
 
-/** `key=value:effect`, or why it is none. */
+/** Parses `key=value:effect`. Returns an error message if it is invalid. */
 function parseTaint(spec: string): Taint | string {
   const parts = spec.split(':')
   const [pair = '', effect = ''] = parts

@@ -1,8 +1,9 @@
 /**
- * `kubectl top`: what nodes and Pods use, as a metrics server says; a new cluster has none.
+ * `kubectl top`: prints the CPU and memory usage of Nodes and Pods from the Metrics API. A new cluster has no
+ * metrics-server.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/top, pkg/metricsutil
- * Left out: swap, which no machine here has.
+ * Left out: swap usage, which --show-swap prints as unknown.
  */
 
 import { parseFieldSelector } from '../../api/field-selector.ts'
@@ -42,7 +43,7 @@ function problemWith({ args, flags, path }: Invocation, usage: string, selectors
   return 'mistake' in fields ? refuse(fields.mistake) : undefined
 }
 
-/** Whether somebody in the cluster serves metrics. */
+/** Returns an error unless discovery lists the metrics.k8s.io group. */
 function hasMetrics({ session }: Invocation): Refusal | undefined {
   let isThere = false
   for (const path of ['/api', '/apis']) {
@@ -55,7 +56,7 @@ function hasMetrics({ session }: Invocation): Refusal | undefined {
 
 const ROOT = '/apis/metrics.k8s.io/v1beta1'
 
-/** What was asked for by name, or all that a selector finds. */
+/** Gets the named object, or lists the objects that match the selector. */
 function found({ session, args, flags }: Invocation, path: string): readonly TreeMap[] | Refusal {
   const [name] = args
   const labelSelector = flags.text('selector') || undefined
@@ -64,8 +65,6 @@ function found({ session, args, flags }: Invocation, path: string): readonly Tre
   if (isRefusal(answer)) return answer
   return name === undefined ? listAt(answer, 'items') : [answer]
 }
-
-// ---- amounts ----
 
 const MEASURED = ['cpu', 'memory'] as const
 type Measured = (typeof MEASURED)[number]
@@ -81,7 +80,7 @@ const row = (cells: readonly string[]): string => cells.map((cell) => `${cell}\t
 
 const table = (rows: readonly string[]): string => alignText(rows.map((line) => `${line}\n`).join(''), LIST_STYLE)
 
-/** What is used most comes first where that was asked for, else it goes by names. */
+/** Sorts by descending usage with --sort-by, otherwise by name. */
 function sorted<T>(
   items: readonly T[],
   flags: FlagValues,
@@ -92,8 +91,6 @@ function sorted<T>(
   const byName = (a: T, b: T): number => (name(a) < name(b) ? -1 : name(a) > name(b) ? 1 : 0)
   return [...items].sort(by ? (a, b) => compareQuantities(amount(b, by), amount(a, by)) : byName)
 }
-
-// ---- nodes ----
 
 function nodeCells(metrics: TreeMap, whole: TreeMap): readonly string[] {
   const usage = mapAt(metrics, 'usage')
@@ -107,7 +104,6 @@ function nodeCells(metrics: TreeMap, whole: TreeMap): readonly string[] {
 
 const UNKNOWN = ['<unknown>', '<unknown>']
 
-/** Swap is not modelled: no machine has any. */
 function topNodes(invocation: Invocation): Ending {
   const { session, flags } = invocation
   const metrics = found(invocation, `${ROOT}/nodes`)
@@ -136,18 +132,16 @@ function topNodes(invocation: Invocation): Ending {
   return undefined
 }
 
-// ---- Pods ----
-
 const nameOf = (object: TreeMap): string => textAt(object, 'metadata', 'name')
 const homeOf = (object: TreeMap): string => textAt(object, 'metadata', 'namespace')
 
 const usedByPod = (pod: TreeMap, resource: string): Quantity =>
   listAt(pod, 'containers').reduce((sum, one) => addQuantities(sum, usedBy(mapAt(one, 'usage'), resource)), NONE)
 
-/** So long a new Pod may be without metrics. */
+/** How long a new Pod can lack metrics before that is reported with its age. */
 const PATIENCE = minutes(2)
 
-/** Why there is nothing: no Pods, or none that was measured. */
+/** Explains an empty metrics list. Returns undefined if no Pods match. */
 function whyEmpty({ session, flags }: Invocation, namespace: string): Refusal | undefined {
   const query = {
     labelSelector: flags.text('selector') || undefined,
@@ -164,7 +158,7 @@ function whyEmpty({ session, flags }: Invocation, namespace: string): Refusal | 
   return pods.length > 0 ? refuse('metrics not available yet') : undefined
 }
 
-/** Metrics know nothing of fields: the Pods are asked for. */
+/** The Metrics API does not support field selectors, so the Pods are listed to filter the metrics. */
 function withFields(
   { session, flags }: Invocation,
   path: string,
@@ -191,7 +185,7 @@ function podRows(pod: TreeMap, flags: FlagValues, isEverywhere: boolean): readon
   )
 }
 
-/** Below a line under the amounts. */
+/** The separator and total rows of --sum. */
 function sumRows(pods: readonly TreeMap[], columns: number): readonly string[] {
   const total = (resource: Measured): Quantity =>
     pods.reduce((sum, pod) => addQuantities(sum, usedByPod(pod, resource)), NONE)

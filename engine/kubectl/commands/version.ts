@@ -1,4 +1,4 @@
-/** `kubectl version`. */
+/** `kubectl version`: prints the client and server versions. */
 import { goJsonOf } from '../../std/go-value.ts'
 import { isMap, type TreeMap } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'

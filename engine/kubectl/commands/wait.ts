@@ -1,5 +1,5 @@
 /**
- * `kubectl wait`: until an object is as it should be, or gone, or there at all.
+ * `kubectl wait`: waits until objects are created, are deleted, or meet a status or JSONPath condition.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/wait
  */
@@ -86,8 +86,6 @@ function conditionsOf({ flags }: Invocation): readonly Condition[] | Refusal {
   return conditions.length === 0 ? refuse('unrecognized condition: []') : conditions
 }
 
-// ---- whether an object is as it should be ------------------------------------------------------------------
-
 const sameWord = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
 
 function hasCondition(object: TreeMap, name: string, status: string): boolean {
@@ -118,20 +116,18 @@ const isMet = (object: TreeMap, condition: Condition): boolean | Refusal => {
   return condition.is === 'jsonpath' ? hasValue(object, condition.path, condition.value) : condition.is === 'create'
 }
 
-// ---- waiting -------------------------------------------------------------------------------------------------
-
-/** What is to be looked at: an object that is known, one that must be asked for, or all of a list. */
+/** A queued item: a fetched object, an object still to fetch, or a list to expand. */
 type Next = Listing | (Target & { readonly isKnown?: true })
 
-/** Where a wait stands: each object is asked for when the one before it is as it should be. */
+/** The state of a wait. Objects are processed in sequence. */
 interface Waiting {
   readonly next: readonly Next[]
-  /** Which of the conditions the first of them has come to. */
+  /** The index of the condition that the first object is waiting for. */
   readonly condition: number
   readonly place?: ObjectPlace
   readonly until: Millis
   readonly refusals: readonly Refusal[]
-  /** Objects that were there. */
+  /** The number of objects found. */
   readonly visited: number
 }
 
@@ -166,7 +162,7 @@ function lookFor({ session }: Invocation, target: Target, condition: Condition, 
   return { is: 'waits', place: news.place }
 }
 
-/** With --timeout=0 nothing is waited for: one question, one answer. */
+/** With --timeout=0 the condition is checked once. */
 function lookOnce({ session }: Invocation, target: Target, condition: Condition): Look {
   const object = ask(session, { method: 'GET', path: targetPath(target) })
   const notMet = refuse(`condition not met for ${target.resource.plural}/${target.name}`)
@@ -187,7 +183,7 @@ function look(invocation: Invocation, target: Target, condition: Condition, plac
 
 const waitsForEnd = (conditions: readonly Condition[]): boolean => conditions.some(({ is }) => is === 'delete')
 
-/** The objects of a list, or the object itself as it is now. What is gone already need not be waited for. */
+/** Expands a list or fetches an object. When waiting for deletion, a missing object is dropped. */
 function fetched({ flags, session }: Invocation, next: Next, forEnd: boolean): readonly Next[] | Refusal {
   if ('labelSelector' in next) {
     const list = getListing(session, next)
@@ -263,7 +259,7 @@ function begin(invocation: Invocation, conditions: readonly Condition[], until: 
   return goOnWaiting(invocation, conditions, { next, refusals, condition: 0, visited: 0, until })
 }
 
-/** Nothing may be there yet: asks again every half second. */
+/** Polls every 500 ms until the objects exist. */
 function awaitCreation(invocation: Invocation, conditions: readonly Condition[], until: Millis, isNew = true): Ending {
   const { session } = invocation
   const { now } = session.client
@@ -282,7 +278,7 @@ function run(invocation: Invocation): Ending {
   if (isRefusal(printer)) return printer
   const conditions = conditionsOf(invocation)
   if (isRefusal(conditions)) {
-    // By then upstream has looked whether the type is a category.
+    // By this point upstream has queried discovery to see whether the type is a category.
     if (args.length > 0 && !args.some((word) => word.includes('/'))) discover(session)
     return conditions
   }

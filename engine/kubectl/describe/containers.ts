@@ -1,15 +1,14 @@
 /**
- * Containers in a description: image, ports, command, state, resources, probes, environment, mounts.
+ * Formats containers for `kubectl describe`: image, ports, command, state, resources, probes, environment and mounts.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
- * Left out: values of resource fields that come from the node's allocatable.
  */
 import { goQuote } from '../../std/go-text.ts'
 import { milliValueOfQuantity, parseQuantity, quantityText, valueOfQuantity } from '../../std/quantity.ts'
 import { isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
 import { line, listAt, longTime, mapAt, orNone, printBool, textAt } from './text.ts'
 
-/** What a Pod says of itself, for variables that refer to it; templates have none. */
+/** Resolves a downward API field path for an environment variable. Pod templates have no resolver. */
 export type FieldReader = (path: string) => string
 
 function portsText(ports: readonly TreeMap[], number: 'containerPort' | 'hostPort'): string {
@@ -98,7 +97,7 @@ function amountLines(title: string, amounts: TreeMap, level: number): string {
   )
 }
 
-/** Limits and requests; claims are not told. */
+/** Formats limits and requests. Resource claims are not printed. */
 export const resourceLines = (resources: unknown, level: number): string =>
   amountLines('Limits', mapAt(resources, 'limits'), level) +
   amountLines('Requests', mapAt(resources, 'requests'), level)
@@ -141,7 +140,7 @@ function envFromLines(container: TreeMap): string {
 
 const divided = (amount: number, divisor: number): string => String(Math.ceil(amount / divisor))
 
-/** What a container may use, in units of a divisor. */
+/** The value of a resourceFieldRef, in units of its divisor. */
 function resourceFieldText(container: TreeMap, reference: TreeMap): string {
   const [part = '', name = ''] = textAt(reference, 'resource').split('.')
   const amount = parseQuantity(textAt(container, 'resources', part, name))
@@ -154,7 +153,7 @@ function resourceFieldText(container: TreeMap, reference: TreeMap): string {
   return value === '0' && part === 'limits' && (isCpu || name === 'memory') ? 'node allocatable' : value
 }
 
-/** Undefined for a key of a file, of which nothing is told. */
+/** Returns undefined for a fileKeyRef, which is not printed. */
 function sourceText(container: TreeMap, from: TreeMap, read: FieldReader | undefined): string | undefined {
   const optional = (ref: TreeMap): string => `\tOptional: ${ref.optional === true}`
   if (isMap(from.fieldRef)) {
@@ -229,7 +228,7 @@ function containerLines(
 
 export interface ContainerOptions {
   readonly statuses?: readonly TreeMap[]
-  /** In a template, one blank further in. */
+  /** Indents the containers further, as inside a Pod template. */
   readonly nested?: boolean
   readonly read?: FieldReader
 }

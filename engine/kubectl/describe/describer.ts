@@ -1,6 +1,6 @@
 /**
- * How a kind is described: a function from the object, and what else it asks of the server, to text. Kinds without one of
- * their own are described by a rule that fits all.
+ * The interface of a describer, which turns an object and related API data into text, and the lookup of an object's
+ * Events.
  */
 import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
@@ -16,7 +16,7 @@ export interface DescribeRequest {
   readonly chunk: string | undefined
 }
 
-/** Text with tabs, before it is lined up. */
+/** Returns tab-separated text, before column alignment. */
 export type Describe = (request: DescribeRequest) => string | Refusal
 
 export const askTyped = (session: Session, path: string, query: Question['query'] = {}): TreeMap | Refusal =>
@@ -25,7 +25,7 @@ export const askTyped = (session: Session, path: string, query: Question['query'
 export const itemsIn = (list: TreeMap | Refusal): readonly TreeMap[] =>
   isRefusal(list) || !isList(list.items) ? [] : (list.items as readonly TreeMap[])
 
-/** The fields by which Events are found: a mirror's are about what it shows. Kinds without a type of their own name their kind. */
+/** The field selector for an object's Events. A mirror Pod's Events carry the UID of its static Pod. */
 function eventSelector(object: TreeMap, withKind: boolean): string {
   const metadata = object.metadata
   const parts = [
@@ -37,7 +37,7 @@ function eventSelector(object: TreeMap, withKind: boolean): string {
   return parts.join(',')
 }
 
-/** Events about an object; undefined when they are not wanted, none when they may not be seen. */
+/** Lists an object's Events. Returns undefined if Events are disabled, and an empty list if the request fails. */
 export function eventsAbout(
   { session, object, showEvents, chunk }: DescribeRequest,
   withKind = true,

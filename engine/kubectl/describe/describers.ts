@@ -1,4 +1,4 @@
-/** Which kinds have a description of their own. */
+/** The registry of kind-specific describers. Other kinds use the generic describer. */
 
 import type { Describe } from './describer.ts'
 import { describeSigningRequest } from './kinds/certificates.ts'
@@ -34,7 +34,7 @@ import { describeStatefulSet } from './kinds/statefulset.ts'
 import { describeAttributesClass, describeNodeDrivers } from './kinds/storage.ts'
 import { describeStorageClass } from './kinds/storageclass.ts'
 
-/** By `plural.group`. */
+/** Keyed by `plural.group`. */
 export const DESCRIBERS: Readonly<Record<string, Describe>> = {
   configmaps: describeConfigMap,
   namespaces: describeNamespace,

@@ -1,6 +1,6 @@
 /**
- * A description that fits every kind: its fields, with words taken apart and the noise of the server left out. Custom
- * resources have no other.
+ * The generic describer, used for custom resources and other kinds without their own. It prints every field under a
+ * label derived from its name, and skips managedFields.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go (genericDescriber)
  */

@@ -1,6 +1,6 @@
 /**
- * What a Pod requests or may use in all, as quantities that keep their spelling: containers together, init containers one
- * after another, sidecars beside both.
+ * Computes a Pod's effective requests or limits as quantities that keep their format. Containers and sidecars are
+ * summed; each init container is compared with that sum, together with the sidecars that start before it.
  *
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
  */

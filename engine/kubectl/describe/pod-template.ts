@@ -1,4 +1,8 @@
-/** A Pod template in the description of what owns it. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * Formats the Pod template section of a workload's description.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 import { type TreeMap, treeAt } from '../../std/tree.ts'
 import { containersText } from './containers.ts'
 import { annotationsText, labelLines, labelSelectorText, line, listAt, mapAt, textAt, tolerationLines } from './text.ts'

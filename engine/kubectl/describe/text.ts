@@ -1,6 +1,6 @@
 /**
- * The pieces that all descriptions are made of: labels, annotations, tolerations, times, events. A piece is text with tabs, which
- * are lined up in the end; a form feed begins a new alignment.
+ * Formatters shared by the describers: labels, annotations, tolerations, times, conditions and Events. They return
+ * tab-separated text that is aligned at the end; a form feed flushes the alignment.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
@@ -12,7 +12,7 @@ import { alignText, DESCRIPTION_STYLE } from '../../std/table.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
 import { isList, isMap, sortedKeysOf, type TreeMap, treeAt } from '../../std/tree.ts'
 
-/** Begins a new alignment. */
+/** Starts a new block of aligned columns, like tabwriter's Flush. */
 export const FLUSH = '\f'
 
 export const aligned = (text: string): string =>
@@ -62,7 +62,7 @@ export function sinceText(timestamp: string, nowUnix: Millis): string {
   return unix === undefined ? '<unknown>' : humanDuration(nowUnix - unix)
 }
 
-/** `Labels:  a=b`, one a line. */
+/** `Labels:  a=b`, one label per line. */
 export function labelLines(title: string, labels: unknown): string {
   const map = isMap(labels) ? labels : {}
   const keys = sortedKeysOf(map)
@@ -71,7 +71,7 @@ export function labelLines(title: string, labels: unknown): string {
 }
 
 /** `a=b,c=d`, or `<none>`. */
-/** All in one line, in the order of the pairs: `app.kubernetes.io/name=a` comes before `app=a`. */
+/** Whole pairs are sorted, so `app.kubernetes.io/name=a` comes before `app=a`. */
 export function labelText(labels: unknown): string {
   const pairs = Object.entries(isMap(labels) ? labels : {}).map(([key, value]) => `${key}=${String(value)}`)
   return orNone(pairs.sort().join(','))
@@ -100,7 +100,7 @@ export function annotationsText(title: string, annotations: unknown): string {
   return `${title}:${keys.map((key) => `\t${annotationLines(key, String(map[key]))}`).join('')}`
 }
 
-/** Name, namespace, labels, annotations: how most descriptions begin. */
+/** The name, namespace, labels and annotations that most descriptions start with. */
 export const headText = (object: TreeMap, ...between: readonly string[]): string =>
   [
     field('Name', textAt(object, 'metadata', 'name')),
@@ -110,7 +110,7 @@ export const headText = (object: TreeMap, ...between: readonly string[]): string
     annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
   ].join('')
 
-/** The same where upstream says no namespace, even of what has one. */
+/** Like `headText` without the namespace, which upstream omits even for some namespaced kinds. */
 export const clusterHeadText = (object: TreeMap): string =>
   [
     field('Name', textAt(object, 'metadata', 'name')),
@@ -121,19 +121,18 @@ export const clusterHeadText = (object: TreeMap): string =>
 export const finalizersText = (object: TreeMap): string =>
   field('Finalizers', `[${listAt(object, 'metadata', 'finalizers').join(' ')}]`)
 
-/** The phase, unless the object is on its way out. */
+/** The phase, or Terminating if the object has a deletionTimestamp. */
 export function phaseText(object: TreeMap, nowUnix: Millis): string {
   const deleted = textAt(object, 'metadata', 'deletionTimestamp')
   return deleted ? `Terminating (lasts ${sinceText(deleted, nowUnix)})` : textAt(object, 'status', 'phase')
 }
 
-/** `Term 0:  zone in [a, b]`, a condition a line. */
+/** `Term 0:  zone in [a, b]`, one requirement per line. */
 export const termText = (level: number, index: number, conditions: readonly string[]): string =>
   (conditions.length ? conditions : ['<none>'])
     .map((condition, at) => line(level, `${at ? '' : `Term ${index}:`}\t${condition}`))
     .join('')
 
-/** What may be left unsaid. */
 export const orUnset = (text: string): string => text || '<unset>'
 
 function tolerationText(toleration: TreeMap): string {
@@ -169,8 +168,6 @@ export function labelSelectorText(selector: unknown): string {
   const parsed = isMap(selector) ? selectorOf(selector as LabelSelector) : undefined
   return orNone(parsed === undefined ? '' : selectorText(parsed))
 }
-
-// ---- events ------------------------------------------------------------------------------------------
 
 const eventTime = (event: TreeMap): string =>
   textAt(event, 'lastTimestamp') || textAt(event, 'eventTime') || textAt(event, 'firstTimestamp')
@@ -223,7 +220,7 @@ export function reasonConditions(conditions: readonly TreeMap[]): string {
   return `Conditions:\n  Type\tStatus\tReason\n  ----\t------\t------\n${rows.join('')}`
 }
 
-/** Conditions with the time since when each has been so; nothing where there are none. */
+/** Conditions with their last transition time. Empty if there are none. */
 export function datedConditions(object: TreeMap): string {
   const rows = listAt(object, 'status', 'conditions').map((one) =>
     line(

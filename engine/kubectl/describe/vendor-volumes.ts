@@ -1,6 +1,6 @@
 /**
- * Volumes that one maker's storage stands behind, as descriptions show them. Each has its sentence, and its fields by the titles that they
- * are shown under; a field that may be missing says in brackets what is printed then.
+ * Formats the in-tree vendor volume sources for `kubectl describe`. Each has a description and a list of
+ * `Title=field[default]` entries, where the default is printed if the field is missing.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
@@ -78,7 +78,7 @@ const SOURCES: Readonly<Record<string, readonly [about: string, fields: string]>
   ],
 }
 
-/** Volumes of the cluster name the namespace of what they refer to. */
+/** The PersistentVolume variants, which also print the namespace of their references. */
 const OF_THE_CLUSTER: Readonly<Record<string, string>> = {
   glusterfs:
     'EndpointsName=endpoints EndpointsNamespace=endpointsNamespace[<unset>] Path=path ReadOnly=readOnly[false]',
@@ -90,7 +90,7 @@ const pairs = (map: TreeMap, sign: string): readonly string[] =>
     .sort()
     .map((key) => `${key}${sign}${map[key]}`)
 
-/** A reference is written with its fields' own names, a list or a map as Go prints them. */
+/** Formats a value as Go prints it. A secret reference includes its type and field names. */
 function written(name: string, value: Tree): string {
   if (Array.isArray(value)) return name === 'targetWWNs' ? value.join(', ') : `[${value.join(' ')}]`
   if (!isMap(value)) return String(value)
@@ -99,7 +99,7 @@ function written(name: string, value: Tree): string {
   return `&${namespace === undefined ? 'LocalObjectReference' : 'SecretReference'}{Name:${secret},${namespace === undefined ? '' : `Namespace:${namespace},`}}`
 }
 
-/** Undefined if no maker's storage is behind it. `volume` is a Pod's, or the spec of one of the cluster. */
+/** Returns undefined for other sources. `volume` is a Pod volume or a PersistentVolume spec. */
 export function vendorSource(volume: TreeMap): Fields | undefined {
   const kind = Object.keys(SOURCES).find((name) => isMap(volume[name]))
   if (!kind) return undefined

@@ -1,5 +1,5 @@
 /**
- * Volumes in a description: what each is filled from.
+ * Formats volumes and their sources for `kubectl describe`.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
@@ -19,7 +19,7 @@ const sizeLimit = (source: TreeMap): string => {
   return quantity && Number(quantity.amount) > 0 ? limit : '<unset>'
 }
 
-/** Each source: its sentence, then its fields. */
+/** The Type line and the fields of each volume source. */
 const SOURCES: Readonly<Record<string, Source>> = {
   hostPath: (source) => [
     ['Type', 'HostPath (bare host directory volume)'],
@@ -86,10 +86,10 @@ function downwardLines(source: TreeMap): string {
   return `${line(2, 'Type:\tDownwardAPI (a volume populated by information about the pod)')}${line(2, 'Items:')}${rows.join('')}`
 }
 
-/** Inside of a volume each value of several begins four places further right. */
+/** Indents the title and each value by four spaces, as upstream does inside a volume. */
 const setIn = (text: string): string => text.replace(/^(\S+:)?\t/gm, (_all, title = '    ') => `    ${title}\t    `)
 
-/** Where a claim gets its first content from. */
+/** Formats a claim's dataSource. */
 export function dataSourceText(source: TreeMap, level = 0): string {
   if (!source.kind) return ''
   const group = textAt(source, 'apiGroup')
@@ -111,7 +111,7 @@ function ephemeralLines(source: TreeMap): string {
     .map((text) => line(2, text))
     .concat(
       setIn(labelLines('Labels', metadata?.labels) + annotationsText('Annotations', metadata?.annotations)),
-      // A claim that is none yet has nothing of the volume that it names.
+      // A claim template has no status, so its capacity and access modes are empty.
       line(2, `Capacity:\t${spec?.volumeName ? 0 : ''}`),
       line(2, 'Access Modes:\t'),
       spec?.volumeMode ? line(2, `VolumeMode:\t${textAt(spec, 'volumeMode')}`) : '',
@@ -120,7 +120,7 @@ function ephemeralLines(source: TreeMap): string {
     .join('')
 }
 
-/** A driver's volume; one of the cluster has a handle too. */
+/** Formats a CSI source. Only PersistentVolumes have a volume handle. */
 export function driverLines(csi: TreeMap): string {
   const attributes = Object.entries(mapAt(csi, 'volumeAttributes')).map(([key, value]) => `    ${key}=${value}`)
   return [
@@ -133,10 +133,9 @@ export function driverLines(csi: TreeMap): string {
   ].join('')
 }
 
-/** Upstream forgot it here. */
+/** Upstream omits the colon after this title. */
 const NO_COLON = 'ISCSIInterface'
 
-/** What a volume is filled from. */
 export function sourceLines(volume: TreeMap): string {
   if (isMap(volume.projected)) return projectedLines(volume.projected)
   if (isMap(volume.downwardAPI)) return downwardLines(volume.downwardAPI)
@@ -148,7 +147,7 @@ export function sourceLines(volume: TreeMap): string {
   return fields.map(([title, value]) => line(2, `${title}${title === NO_COLON ? '' : ':'}\t${value}`)).join('')
 }
 
-/** `space` is what stands before the title inside a template. */
+/** `indent` precedes the title inside a Pod template. */
 export function volumesText(volumes: readonly TreeMap[], space = ''): string {
   if (volumes.length === 0) return space + field('Volumes', '<none>')
   const rows = volumes.map((volume) => line(1, `${space ? ' ' : ''}${textAt(volume, 'name')}:`) + sourceLines(volume))

@@ -1,5 +1,6 @@
 /**
- * `kubectl explain --output=plaintext-openapiv2`: the page as kubectl printed it before v1.27, made of the server's older document.
+ * `kubectl explain --output=plaintext-openapiv2`: the format that kubectl used before v1.27, rendered from the OpenAPI
+ * v2 document.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/explain
  */
@@ -27,7 +28,7 @@ const referenceOf = ({ at }: Place): string | undefined =>
 
 const hasFields = ({ at }: Place): boolean => isMap(at.properties)
 
-/** What a reference, a list or a map is of. */
+/** The target of a reference, or the element schema of an array or map. */
 function inside({ definitions, at }: Place): Place | undefined {
   const reference = referenceOf({ definitions, at })
   const found = reference !== undefined ? definitions[reference] : at.type === 'array' ? at.items : undefined
@@ -55,7 +56,7 @@ function follow(place: Place, path: readonly string[]): Place | Refusal {
 
 const KEEPS_ITS_LINE = /^\s*((\d+\.?|-|\*)\s|$)/
 
-/** Fills lines anew; lists, code and what follows a colon keep their line breaks. */
+/** Rewraps text. Line breaks are kept for lists, code and lines after a colon. */
 function filled(text: string, width: number): readonly string[] {
   const lines: string[] = []
   let [line, last] = ['', '']
@@ -104,7 +105,7 @@ function fieldsText(place: Place, indent: number, recursive: boolean, within: re
   return lines.join('')
 }
 
-/** What it is for: a list has words of its own, and so has what it is of. */
+/** Joins the descriptions of a schema and its element schemas. */
 function descriptionText(place: Place): string {
   const texts: string[] = []
   for (let next: Place | undefined = place; next; next = inside(next)) texts.push(textOf(next))
@@ -112,7 +113,7 @@ function descriptionText(place: Place): string {
   return `DESCRIPTION:\n${said || `${' '.repeat(TEXT_INDENT)}<empty>\n`}`
 }
 
-/** The page about a kind, or about the field that `path` leads to. */
+/** Renders a kind, or the field at `path`. */
 export function olderText(
   document: unknown,
   { group, version, kind }: Kind,

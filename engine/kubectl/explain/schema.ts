@@ -1,7 +1,7 @@
-/** Reading the schemas of an OpenAPI document as `explain` does: what a field is called, what it is for, and what is inside. */
+/** Navigates OpenAPI v3 schemas for `kubectl explain`: fields, type names, descriptions and enum values. */
 import { isList, isMap, sortedKeysOf, type TreeMap, treeAt } from '../../std/tree.ts'
 
-/** A document, and where in it one stands. */
+/** A schema node (`at`) and the document that contains it. */
 export interface Schema {
   readonly document: unknown
   readonly at: TreeMap
@@ -9,7 +9,7 @@ export interface Schema {
 
 const listed = (value: unknown): readonly TreeMap[] => (isList(value) ? value.filter(isMap) : [])
 
-/** The name of a type that is described elsewhere in the document. */
+/** The name of the schema that `$ref` points to. */
 export const referenceOf = ({ at }: Schema): string | undefined =>
   typeof at.$ref === 'string' ? at.$ref.split('/').at(-1) : undefined
 
@@ -19,7 +19,7 @@ export function resolved(schema: Schema): Schema {
   return isMap(found) ? { ...schema, at: found } : schema
 }
 
-/** What a list, a map or a reference with words of its own holds. */
+/** The subschemas in `allOf`, `items` and `additionalProperties`. */
 export function partsOf({ document, at }: Schema): readonly Schema[] {
   const parts = [...listed(at.allOf), ...[at.items, at.additionalProperties].filter(isMap)]
   return parts.map((part) => ({ document, at: part }))
@@ -31,7 +31,7 @@ export interface Field {
   readonly isRequired: boolean
 }
 
-/** The fields of the type itself, in order. */
+/** The schema's direct properties, sorted by name. */
 export function fieldsOf({ document, at }: Schema): readonly Field[] {
   const { properties, required } = at
   if (!isMap(properties)) return []
@@ -42,7 +42,7 @@ export function fieldsOf({ document, at }: Schema): readonly Field[] {
   }))
 }
 
-/** A field of that name, also of what a list or a map holds. */
+/** Finds a field by name, also in array and map elements. */
 export function fieldNamed(schema: Schema, name: string): Schema | undefined {
   const here = resolved(schema)
   const own = treeAt(here.at, 'properties', name)
@@ -70,7 +70,7 @@ export function typeName(schema: Schema): string {
   return typeof type === 'string' && type !== 'object' ? type : reference.split('.').at(-1)!
 }
 
-/** What it is for, and what the types are for that it is made of. */
+/** The descriptions of the schema and its subschemas. */
 export function descriptionsOf(schema: Schema): readonly string[] {
   const here = resolved(schema)
   const { description } = here.at

@@ -1,5 +1,5 @@
 /**
- * What `explain` prints: a field's type, what it is for, and the fields inside.
+ * The plaintext output of `kubectl explain`: a field's type, description and subfields.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/explain/v2
  */
@@ -17,7 +17,7 @@ import {
 
 const WIDTH = 80
 
-/** Breaks a line between words; blanks inside it stay. */
+/** Wraps a line at word boundaries and preserves the other whitespace. */
 function wrappedLine(line: string, width: number): string {
   let [text, column] = ['', 0]
   for (const [, blank = '', word = ''] of line.matchAll(/(\s*)(\S+)/g)) {
@@ -28,7 +28,7 @@ function wrappedLine(line: string, width: number): string {
   return text
 }
 
-/** A text in a column of its own, so that it ends where the terminal does. */
+/** Indents text and wraps it to 80 columns. */
 function indented(text: string, indent: number): string {
   const lines = text.split('\n').flatMap((line) => wrappedLine(line, WIDTH - indent).split('\n'))
   return lines.map((line) => ' '.repeat(indent) + line).join('\n')
@@ -46,7 +46,7 @@ function valuesText(schema: Schema, indent: string): string {
 interface Listing {
   readonly recursive: boolean
   readonly level: number
-  /** Types that this one is inside of: they are not opened again. */
+  /** The enclosing types, which are not expanded again. */
   readonly within: readonly string[]
 }
 
@@ -71,7 +71,7 @@ function fieldList(schema: Schema, listing: Listing): string {
   return [...own, ...partsOf(here).map((part) => fieldList(part, inside))].join('')
 }
 
-/** The heading of a field that was asked for. */
+/** The FIELD and ENUM heading of the requested field. */
 export function headingText(name: string, schema: Schema): string {
   const values = valuesOf(schema)
   const choice = values.length > 0 ? `ENUM:\n${values.map((value) => `    ${value}`).join('\n')}` : ''

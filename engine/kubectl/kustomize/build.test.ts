@@ -68,9 +68,9 @@ test('rejects an unsupported git URL with a clear error', () => {
 })
 
 interface Recorded {
-  /** Files that every directory has. */
+  /** The files that every build directory contains. */
   readonly common: Readonly<Record<string, string>>
-  /** Objects that several builds have printed; these name them by number. */
+  /** Output documents shared by several builds, which refer to them by index. */
   readonly documents: readonly string[]
   readonly builds: Readonly<Record<string, { files: Record<string, string>; out: (string | number)[]; err: string }>>
 }

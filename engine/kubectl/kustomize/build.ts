@@ -1,9 +1,9 @@
 /**
- * Building a kustomization: what it gathers from files and other directories, then what it makes, then what it changes. Names are
- * settled last, because everything may refer to everything.
+ * Builds a kustomization: accumulates resources from files and bases, then runs generators, components, transformers
+ * and validators. Name hashes and name references are resolved last, because any resource can refer to any other.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget.go, api/krusty/kustomizer.go
- * Left out: repositories of git but those of GitHub, which are refused by name.
+ * Left out: git repositories outside GitHub, which produce an error.
  */
 import { goQuote } from '../../std/go-text.ts'
 import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
@@ -30,7 +30,7 @@ import { mergedSettings, NO_SETTINGS, type Settings, settingsWith, USUAL_SETTING
 import { changeByValidator } from './validators.ts'
 import { withVariables } from './variables.ts'
 
-/** What directories give to those above them. */
+/** The resources, vars and transformer configuration that a base passes to its overlay. */
 interface Gathered {
   readonly resources: readonly Resource[]
   readonly variables: readonly TreeMap[]
@@ -39,11 +39,11 @@ interface Gathered {
 
 interface Place extends Root {
   readonly session: Session
-  /** The directories that led here. */
+  /** The enclosing kustomization directories, for cycle detection. */
   readonly visited: readonly string[]
-  /** The way from the first of them, which annotations of origin tell. */
+  /** The path from the root kustomization, used in origin annotations. */
   readonly way: string
-  /** What those above call their namespace: charts begin in it. */
+  /** The namespace inherited from overlays, which is the default for Helm charts. */
   readonly namespace?: Tree | undefined
 }
 
@@ -81,7 +81,7 @@ function readResources(place: Place, path: string): readonly Resource[] | Refusa
     : refuse(`${context}${found.message}': must build at directory: '${absolute}': file is not directory`)
 }
 
-/** Nothing may be there twice. */
+/** Returns an error message if a resource ID occurs twice. */
 function doubled(known: readonly Resource[], more: readonly Resource[]): string | undefined {
   const texts = new Set(known.map(resourceText))
   const twice = more.map(resourceText).find((text) => texts.size === texts.add(text).size)
@@ -98,7 +98,7 @@ function doubledFromFile({ session, directory }: Place, all: Gathered, more: rea
       )
 }
 
-/** A name that two variables have. */
+/** Returns an error message if a var name occurs twice. */
 const doubledVariable = (known: readonly TreeMap[], more: readonly TreeMap[]): string | undefined => {
   const names = [...known, ...more].map(({ name }) => String(name))
   const twice = names.find((name, index) => names.indexOf(name) < index)
@@ -167,7 +167,10 @@ const withResources = (place: Place, begun: Gathered, paths: readonly string[]):
 
 const FILE = 'kustomization.yaml'
 
-/** What `generators` and its like name: configurations in place, then files and directories of them. */
+/**
+ * Loads the entries of `generators`, `transformers` or `validators`: inline configurations first, then files and
+ * directories.
+ */
 function pluginsIn(place: Place, entries: readonly string[]): readonly Plugin[] | Refusal {
   const here = entries.map((text) => ({ text, found: objectsIn(text, '') }))
   const inPlace = here.flatMap(({ found }) =>
@@ -178,7 +181,7 @@ function pluginsIn(place: Place, entries: readonly string[]): readonly Plugin[] 
   return isRefusal(all) ? all : all.resources.map(pluginIn)
 }
 
-/** What a kustomization asks for with a field of its own. */
+/** Wraps a built-in plugin that a kustomization field configures. */
 const ownPlugin =
   (place: Place) =>
   ([kind, config]: readonly [string, TreeMap]): Plugin => ({
@@ -211,11 +214,11 @@ function withGenerated(place: Place, all: readonly Resource[], kustomization: Tr
   )
 }
 
-/** What is left of nothing is gone. Everybody remembers who has been there. */
+/** Records the transformer in each resource's revisions and transformation history. */
 const touched = (all: readonly Resource[], { origin, config }: Plugin): readonly Resource[] =>
   all.map((one) => ({ ...withRevision(one, origin, config), changedBy: [...(one.changedBy ?? []), origin] }))
 
-/** All are configured before the first one works. */
+/** Configures all transformers before it runs the first. */
 function transformed(place: Place, all: readonly Resource[], plugins: readonly Plugin[]) {
   const changes = plugins.map((plugin) => changeOf(place, plugin))
   return (
@@ -236,7 +239,7 @@ function withTransformers(place: Place, { resources, settings }: Gathered, kusto
   return isRefusal(named) ? named : transformed(place, resources, [...own.map(ownPlugin(place)), ...named])
 }
 
-/** Validators are transformers that change nothing: they refuse or they do not. */
+/** Validators are transformers that must not modify any resource. */
 function validated(place: Place, all: readonly Resource[], kustomization: TreeMap): readonly Resource[] | Refusal {
   const plugins = pluginsIn(place, textsIn(kustomization.validators))
   if (isRefusal(plugins) || plugins.length === 0) return isRefusal(plugins) ? plugins : all
@@ -244,7 +247,7 @@ function validated(place: Place, all: readonly Resource[], kustomization: TreeMa
   return isRefusal(after) ? after : (changeByValidator(place, all, after) ?? after)
 }
 
-/** A component works on what the one who uses it has. */
+/** A component operates on the resources that its parent has accumulated. */
 function withComponent(place: Place, all: Gathered, path: string): Gathered | Refusal {
   const below = inside(place, path)
   if (below.visited.includes(below.directory))
@@ -257,7 +260,7 @@ function withComponent(place: Place, all: Gathered, path: string): Gathered | Re
 
 const SCHEMA_VERSIONS = ['v1.21.2']
 
-/** How lists are merged, if a file says it; the first kustomization that says so decides for all. */
+/** The merge schema from the `openapi` field. The first kustomization that sets one determines it for all. */
 function schemaFor(place: Place, { openapi }: TreeMap): MergeSchema | undefined | Refusal {
   const [path, version] = [treeAt(openapi, 'path'), treeAt(openapi, 'version')]
   if (version && !path && !SCHEMA_VERSIONS.includes(String(version)))
@@ -270,7 +273,7 @@ function schemaFor(place: Place, { openapi }: TreeMap): MergeSchema | undefined 
   return place.schema ?? (parsed.ok ? describedSchema(parsed.value) : undefined)
 }
 
-/** Another directory, which must be of the kind that is wanted there. */
+/** Accumulates a directory, whose kustomization must have the expected kind. */
 function gather(place: Place, begun: Gathered, wanted = 'Kustomization'): Gathered | Refusal {
   const { session, directory } = place
   const kustomization = readKustomization(session, directory)
@@ -288,7 +291,7 @@ function gather(place: Place, begun: Gathered, wanted = 'Kustomization'): Gather
   return isRefusal(gathered) ? withContext(gathered, `recursed accumulation of path '${directory}': `) : gathered
 }
 
-/** Where changes are made: as usual, as bases want it, and as this one adds. */
+/** Merges the default transformer configuration with that of the bases, `configurations` and `crds`. */
 function settingsOf(place: Place, known: Settings, kustomization: TreeMap): Settings | Refusal {
   const own = settingsWith(place, USUAL_SETTINGS, textsIn(kustomization.configurations))
   const merged = isRefusal(own) ? own : mergedSettings(known, own)
@@ -315,7 +318,7 @@ function gatherAs(kustomization: TreeMap, { namespace, ...above }: Place, begun:
   return isRefusal(whole) ? whole : changedHere(place, whole, kustomization)
 }
 
-/** What a directory does with all that is there by now. */
+/** Runs a kustomization's transformers and validators, and merges its vars. */
 function changedHere(place: Place, whole: Gathered, kustomization: TreeMap): Gathered | Refusal {
   const changed = withTransformers(place, whole, kustomization)
   const resources = isRefusal(changed) ? changed : validated(place, changed, kustomization)
@@ -340,7 +343,7 @@ export interface BuildOptions {
   readonly keepsOrder?: boolean
   /** `--enable-managedby-label` */
   readonly isManaged?: boolean
-  /** `--enable-helm` and what belongs to it */
+  /** `--enable-helm` and the related flags */
   readonly charts?: ChartOptions
 }
 
@@ -355,13 +358,13 @@ function orderOf({ sortOptions }: TreeMap): KindOrder | undefined | Refusal {
   return isMap(own) ? { first: textsIn(own.orderFirst), last: textsIn(own.orderLast) } : USUAL_ORDER
 }
 
-/** The objects of a directory as one stream of YAML. */
+/** Builds a kustomization into a YAML stream. */
 export function buildKustomization(session: Session, path: string, options: BuildOptions = {}): string | Refusal {
   const built = objectsOf(session, path, options)
   return isRefusal(built) ? built : built.map((object) => formatYaml(object)).join('---\n')
 }
 
-/** Hashes behind names, names where they are used, and variables, in this order. */
+/** Appends name hashes, fixes name references and resolves vars, in that order. */
 function settled(session: Session, { resources, settings, variables }: Gathered): readonly Resource[] | Refusal {
   const named = followNames(resources.map(hashed), settings.nameReference)
   const expanded = isRefusal(named) ? named : withVariables(named, variables, settings.varReference)
@@ -380,7 +383,7 @@ function problemWith({ client }: Session, path: string): Refusal | undefined {
   )
 }
 
-/** The objects that a directory stands for, in their order. */
+/** Builds a kustomization into a sorted list of objects. */
 export function objectsOf(session: Session, path: string, options: BuildOptions = {}): readonly TreeMap[] | Refusal {
   const built = buildResources(session, path, options)
   return isRefusal(built) ? built : built.map(({ object }) => object)

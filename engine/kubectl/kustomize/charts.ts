@@ -1,5 +1,5 @@
 /**
- * Charts in a kustomization: the program helm makes objects of them.
+ * The HelmChartInflationGenerator: renders the `helmCharts` of a kustomization with `helm template`.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/HelmChartInflationGenerator.go
  */
@@ -11,7 +11,7 @@ import { isRefusal, type Refusal, refuse, withContext } from '../refusal.ts'
 import { loadFile, objectsIn, type Root } from './files.ts'
 import type { Made } from './generators.ts'
 
-/** What the command line says of charts; without `--enable-helm` they are refused. */
+/** The Helm flags of the command line. Without `--enable-helm`, charts are rejected. */
 export interface ChartOptions {
   readonly command: string
   readonly apiVersions: readonly string[]
@@ -37,7 +37,7 @@ export function chartProblem({ charts, ...root }: Root, config: TreeMap): Refusa
 const temporary = ({ client }: Root): string =>
   `${client.env.TMPDIR || '/tmp'}/kustomize-helm-${1_000_000_000 + (Math.floor(client.now) % 1_000_000_000)}`
 
-/** What helm prints. */
+/** Runs helm and returns its standard output. */
 function run(root: Root, args: readonly string[]): string | Refusal {
   const { command = 'helm' } = root.charts ?? {}
   const home = `${temporary(root)}/helm`
@@ -49,7 +49,7 @@ function run(root: Root, args: readonly string[]): string | Refusal {
   return done.code === 0 ? done.out : withContext(failed(`exit status ${done.code}`), done.err ? `${done.err}: ` : '')
 }
 
-/** Where the chart lies, or will when it has been fetched. */
+/** The directory that contains the chart, or that it is pulled into. */
 function chartHome({ directory, client }: Root, { chartHome: home, repo, version, name }: TreeMap): string {
   const all = absolutePath(client, joinPath(directory, text(home) || 'charts'))
   return version && repo ? `${all}/${text(name)}-${text(version)}` : all
@@ -67,7 +67,7 @@ function fetched(root: Root, config: TreeMap, home: string): Refusal | undefined
   return isRefusal(pulled) ? pulled : undefined
 }
 
-/** The chart's own values, with those of the kustomization over or under them. */
+/** Combines the chart's values with `valuesInline` according to `valuesMerge`. */
 function valuesText(root: Root, { valuesFile, valuesInline, valuesMerge, name }: TreeMap, home: string) {
   const file = loadFile(root, text(valuesFile) || `${home}/${text(name)}/values.yaml`)
   if (!isMap(valuesInline)) return file
@@ -103,7 +103,7 @@ function templateArguments({ charts }: Root, config: TreeMap, chart: string, val
   ]
 }
 
-/** The objects of a chart. They stay in the namespace that helm has put them into. */
+/** Renders a chart. Its objects keep the namespace that Helm gave them. */
 export function inflated(root: Root, config: TreeMap): Made | Refusal {
   const { client, directory } = root
   const home = chartHome(root, config)

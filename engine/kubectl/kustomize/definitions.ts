@@ -1,5 +1,6 @@
 /**
- * `crds`: documents that describe kinds of one's own, with notes on which of their fields are names, labels to select by or annotations.
+ * The `crds` field: derives transformer configuration from OpenAPI definitions whose `x-kubernetes-*` extensions mark
+ * names, label selectors, annotations and object references.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/loadconfigfromcrds.go
  */
@@ -11,7 +12,7 @@ import { loadFile, type Root } from './files.ts'
 import type { Reference } from './references.ts'
 import type { Settings } from './settings.ts'
 
-/** What one field is to be in the settings. */
+/** The transformer configuration that one field contributes. */
 type Found = Partial<Record<'commonAnnotations' | 'commonLabels' | 'namePrefix', FieldSpec>> & {
   readonly nameReference?: Reference
 }

@@ -1,12 +1,13 @@
 /**
- * Where in an object something stands: `spec/template/metadata/labels`. A list on the way means each of its items.
+ * FieldSpecs: slash-separated paths such as `spec/template/metadata/labels`, optionally restricted to a kind. A list
+ * along the path matches each of its items.
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/fieldspec.go, api/filters/fieldspec
  */
 import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
 import { groupVersionOf, kindOf, type Resource, withObject } from './resource.ts'
 
-/** Of which kinds: all where nothing is said. */
+/** A group, version and kind filter. An empty field matches anything. */
 export interface KindChoice {
   readonly group?: string
   readonly version?: string
@@ -15,7 +16,7 @@ export interface KindChoice {
 
 export interface FieldSpec extends KindChoice {
   readonly path: string
-  /** Maps that are missing on the way are made. */
+  /** Create missing maps along the path. */
   readonly create?: boolean
 }
 
@@ -26,7 +27,7 @@ export function isAbout({ group, version, kind }: KindChoice, resource: Resource
   )
 }
 
-/** `StatefulSet.apps Pod`: the same place in several kinds, some of them with their group. */
+/** Builds FieldSpecs with the same path for several kinds, written like `StatefulSet.apps Pod`. */
 export const inKinds = (kinds: string, path: string, create = false): readonly FieldSpec[] =>
   kinds.split(' ').map((text) => {
     const [kind = '', ...group] = text.split('.')
@@ -35,7 +36,7 @@ export const inKinds = (kinds: string, path: string, create = false): readonly F
 
 type Change = (value: Tree | undefined) => Tree | undefined
 
-/** A slash that belongs to a name stands behind a backslash. */
+/** Splits a path at slashes. A backslash escapes a slash in a name. */
 export const stepsIn = (path: string): readonly string[] =>
   path.split(/(?<!\\)\//).map((step) => step.replaceAll('\\/', '/'))
 
@@ -55,11 +56,11 @@ function changedAt(
   return inner === undefined ? value : { ...value, [name]: inner }
 }
 
-/** The value with what stands at a path changed, if it is there or is to be made. */
+/** Updates the value at a path if it exists or `create` is set. */
 export const atPath = (value: Tree, path: string, create: boolean, change: Change): Tree =>
   changedAt(value, stepsIn(path), create, change) ?? value
 
-/** A resource with the same done at all places that are about it. Nothing new is made unless `creates`. */
+/** Applies a change at every FieldSpec that matches the resource. Missing fields are created only with `creates`. */
 export function atPlaces(resource: Resource, places: readonly FieldSpec[], change: Change, creates = false): Resource {
   const object = places
     .filter((place) => isAbout(place, resource))
@@ -67,6 +68,6 @@ export function atPlaces(resource: Resource, places: readonly FieldSpec[], chang
   return withObject(resource, object)
 }
 
-/** As files write it. */
+/** Reads FieldSpecs from a configuration file's value. */
 export const placesIn = (value: Tree | undefined): readonly FieldSpec[] =>
   isList(value) ? (value.filter(isMap) as readonly TreeMap[] as unknown as readonly FieldSpec[]) : []

@@ -1,5 +1,6 @@
 /**
- * Files a kustomization names, and the objects in them. Only what is in or below its directory may be read, unless told otherwise.
+ * Loads the files that a kustomization refers to and parses their resources. By default, only files in or below the
+ * kustomization root can be loaded.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/loader/fileloader.go, api/resource/factory.go
  */
@@ -16,15 +17,15 @@ import { newResource, type Resource } from './resource.ts'
 export interface Root {
   readonly client: Client
   readonly directory: string
-  /** Whether files outside of the directory may be read. */
+  /** Whether files outside the root can be loaded (LoadRestrictionsNone). */
   readonly isFree: boolean
-  /** Whether and how charts are used. */
+  /** Set if Helm charts are enabled. */
   readonly charts?: ChartOptions | undefined
-  /** How lists of each kind are merged, where `openapi` says so. */
+  /** The merge schema from the `openapi` field. */
   readonly schema?: MergeSchema | undefined
 }
 
-/** The first part of the way that is missing is what the system complains of. */
+/** The error for a missing path, which names its first missing component. */
 export function notThere(client: Client, path: string): string {
   const parts = absolutePath(client, path).split('/').slice(1)
   const ways = parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`)
@@ -45,7 +46,7 @@ export function loadFile({ client, directory, isFree }: Root, path: string): Fil
     : refuse(`security; file '${file}' is not in or below '${directory}'`)
 }
 
-/** What Go prints of an object's type and metadata. */
+/** An object's type and metadata as Go prints them. */
 function headText({ apiVersion = '', kind = '', metadata }: TreeMap): string {
   const { name = '', namespace = '', labels = {}, annotations = {} } = isMap(metadata) ? metadata : {}
   return `{{${String(apiVersion)} ${String(kind)}} {{${String(name)} ${String(namespace)}} ${goValue(labels)} ${goValue(annotations)}}}`
@@ -53,7 +54,7 @@ function headText({ apiVersion = '', kind = '', metadata }: TreeMap): string {
 
 export const MALFORMED = 'MalformedYAMLError'
 
-/** The objects of a document: a list of some kind holds several. */
+/** Returns a document's resources, expanding List kinds. */
 function unpacked(value: Tree): readonly Resource[] | Refusal {
   if (!isMap(value) || !(value.metadata ?? value.kind ?? value.apiVersion)) return refuse('missing Resource metadata')
   if (!value.kind) return refuse(`missing kind in object ${headText(value)}`)

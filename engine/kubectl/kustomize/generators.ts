@@ -1,6 +1,6 @@
 /**
- * ConfigMaps and Secrets made from literals and files. Their names end in a hash of what is in them, so that whoever mounts one is
- * rolled out anew when it changes.
+ * The ConfigMap, Secret and IAM policy generators. ConfigMap and Secret names end in a content hash, so a change
+ * triggers a rollout of the workloads that use them.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/generators, api/hasher
  */
@@ -34,7 +34,7 @@ function gathered(
   return entries
 }
 
-/** `key=path`, or a path that gives its own name. */
+/** Parses `key=path`, or a bare path whose base name is the key. */
 function fileEntry(root: Root, source: string): readonly Entry[] | Refusal {
   const [first = '', second] = source.split('=')
   if (source.split('=').length > 2) return refuse(`source ${goQuote(source)} key name or file path contains '='`)
@@ -45,7 +45,7 @@ function fileEntry(root: Root, source: string): readonly Entry[] | Refusal {
   return isRefusal(content) ? content : [{ key: second === undefined ? baseName(source) : first, content }]
 }
 
-/** Lines that begin with a name; here nobody asks whether it would do for a variable. */
+/** Reads an env file. Unlike kubectl, kustomize does not validate the variable names. */
 function lineEntries(root: Root, path: string): readonly Entry[] | Refusal {
   const content = loadFile(root, path)
   if (isRefusal(content)) return content
@@ -87,7 +87,7 @@ function dataOf(kind: string, entries: readonly Entry[]): TreeMap {
   }
 }
 
-/** Options of one generator are added to those of all. */
+/** Merges a generator's options with the global generatorOptions. */
 export function optionsOf(all: unknown, own: unknown): TreeMap {
   const [general, special] = [all, own].map((options) => (isMap(options) ? options : {})) as [TreeMap, TreeMap]
   const both = (field: string): TreeMap => ({ ...(general[field] as TreeMap), ...(special[field] as TreeMap) })
@@ -100,7 +100,7 @@ export function optionsOf(all: unknown, own: unknown): TreeMap {
   }
 }
 
-/** What a generator has made, and whether that is to be a part of something else. */
+/** A generator's resources and its `behavior`: create, merge or replace. */
 export interface Made {
   readonly made: readonly Resource[]
   readonly behavior: string
@@ -133,7 +133,7 @@ function generated(root: Root, kind: string, generator: TreeMap): Resource | Ref
 
 const MERGED = [['metadata', 'labels'], ['metadata', 'annotations'], ['data'], ['binaryData']] as const
 
-/** What a base has, with what the generator adds. */
+/** Merges a generated resource into the base's, or replaces its data. */
 function merged(base: Resource, { object, isHashed, origin }: Resource, behavior: string): Resource {
   const keepsData = behavior === 'merge'
   const next = MERGED.reduce((tree: TreeMap, path) => {
@@ -145,7 +145,7 @@ function merged(base: Resource, { object, isHashed, origin }: Resource, behavior
   return { ...withObject(base, next), isHashed: base.isHashed && isHashed, ...(!keepsData && origin && { origin }) }
 }
 
-/** What was generated is new, or becomes part of what is there already. */
+/** Adds a generated resource, or merges it into an existing one according to `behavior`. */
 export function absorbed(root: Root, all: readonly Resource[], made: Resource, behavior: string) {
   const { name, namespace } = identityOf(made)
   const base = all.find((one) => kindOf(one) === kindOf(made) && hadIdentity(one, { name, namespace }))
@@ -160,7 +160,7 @@ export function absorbed(root: Root, all: readonly Resource[], made: Resource, b
   )
 }
 
-/** An account of Kubernetes that stands for one of a cloud. */
+/** The IAMPolicyGenerator: a ServiceAccount annotated for GKE Workload Identity. */
 function accountOf(_root: Root, { cloud, kubernetesService, serviceAccount }: TreeMap): Made | Refusal {
   if (cloud !== 'gke') return refuse(`cloud provider ${String(cloud ?? '')} not supported yet`)
   const [outside, project, name, namespace] = [
@@ -176,7 +176,7 @@ function accountOf(_root: Root, { cloud, kubernetesService, serviceAccount }: Tr
 
 export type Generator = (root: Root, config: TreeMap) => Made | Refusal
 
-/** A file may have the name where objects have it. */
+/** A generator's configuration file can give the name under `metadata`. */
 const dataGenerator =
   (kind: 'ConfigMap' | 'Secret'): Generator =>
   (root, config) => {
@@ -191,7 +191,7 @@ export const GENERATORS: Readonly<Record<string, Generator>> = {
   IAMPolicyGenerator: accountOf,
 }
 
-/** The name with a hash of the content behind it. */
+/** Appends the content hash to the name. */
 export function hashed(resource: Resource): Resource {
   if (!resource.isHashed) return resource
   const { kind, type, data = '', binaryData, stringData } = resource.object

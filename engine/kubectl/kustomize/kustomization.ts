@@ -1,5 +1,5 @@
 /**
- * The file that says what to gather and what to change.
+ * Reads and validates a kustomization file.
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/kustomization.go
  */
@@ -12,7 +12,7 @@ import { FIELD_NAMES, fieldProblem } from './shape.ts'
 
 const FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
-/** Fields that are gone in spirit, and what to use instead. */
+/** Deprecated fields and their replacements. */
 const OLD: Readonly<Record<string, string>> = {
   bases: "'resources'",
   commonLabels: "'labels'",
@@ -35,7 +35,7 @@ function problemWith(kustomization: TreeMap, directory: string): Refusal | undef
   return undefined
 }
 
-/** Go does not mind how a field's name is written. */
+/** Go's JSON decoder matches field names case-insensitively. */
 const fieldNamed = (name: string): string =>
   FIELD_NAMES.find((field) => field.toLowerCase() === name.toLowerCase()) ?? name
 

@@ -1,5 +1,6 @@
 /**
- * Which lists a patch merges item by item: the API's own schema says it of built-in kinds, a document named by `openapi` of others.
+ * Determines which lists a strategic merge patch merges by key. Built-in kinds use the API schema; other kinds use the
+ * document in the `openapi` field.
  *
  * Upstream: sigs.k8s.io/kustomize/kyaml/openapi
  */
@@ -9,13 +10,13 @@ import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.t
 import { groupVersionIn } from './resource.ts'
 
 export interface MergedField {
-  /** A list whose items are found again by `key`, or by themselves. */
+  /** A list whose items are matched by `key`, or by value if it has none. */
   readonly merges: boolean
   readonly key?: string | undefined
   readonly inside?: Fields | undefined
 }
 
-/** What is known of the fields of a map. */
+/** Looks up the merge strategy of a map's field. */
 export type Fields = (name: string) => MergedField | undefined
 
 export type MergeSchema = (object: TreeMap) => Fields | undefined
@@ -55,7 +56,7 @@ const isOfKind = (definition: Tree, { apiVersion, kind }: TreeMap): boolean => {
   )
 }
 
-/** As an OpenAPI document tells it. */
+/** Builds a merge schema from an OpenAPI document, falling back to the built-in schema. */
 export function describedSchema(document: Tree): MergeSchema {
   const definitions = treeAt(document, 'definitions')
   const known = isMap(definitions) ? definitions : {}

@@ -1,5 +1,5 @@
 /**
- * What a build tells of itself in notes on its objects, and which notes say that an object is no part of it.
+ * The `buildMetadata` annotations and label, and the local-config annotation that excludes a resource from the output.
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/kustomization.go (buildMetadata), api/resource/origin.go
  */
@@ -7,7 +7,7 @@ import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/t
 import { formatYaml } from '../../std/yaml.ts'
 import type { Resource } from './resource.ts'
 
-/** What is wanted to be told of the build, as notes on each object. */
+/** Adds the requested build metadata to an object. */
 export function noted({ object, origin, changedBy = [] }: Resource, told: readonly string[]): TreeMap {
   const notes = {
     ...(told.includes('originAnnotations') &&
@@ -33,6 +33,6 @@ export function noted({ object, origin, changedBy = [] }: Resource, told: readon
 
 const LOCAL = ['metadata', 'annotations', 'config.kubernetes.io/local-config']
 
-/** What is only for other programs stays at home. */
+/** Resources annotated as local configuration are not printed. */
 export const isForOthers = ({ object }: Resource): boolean =>
   treeAt(object, ...LOCAL) !== undefined && treeAt(object, ...LOCAL) !== 'false'

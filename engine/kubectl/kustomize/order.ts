@@ -1,4 +1,4 @@
-/** The order in which objects are printed: what others need comes first. */
+/** kustomize's legacy sort order, which puts dependencies such as Namespaces first and webhook configurations last. */
 import { groupVersionOf, identityOf, kindOf, type Resource } from './resource.ts'
 
 const FIRST = [

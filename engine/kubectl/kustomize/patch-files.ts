@@ -1,7 +1,8 @@
 /**
- * The patches that a kustomization names or has in itself. All are read before the first is used.
+ * The patch transformers. Each loads its inline and file patches before any is applied.
  *
- * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/PatchTransformer.go, PatchStrategicMergeTransformer.go, PatchJson6902Transformer.go
+ * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/PatchTransformer.go, PatchStrategicMergeTransformer.go,
+ * PatchJson6902Transformer.go
  */
 import { goQuote } from '../../std/go-text.ts'
 import { parseJson } from '../../std/json.ts'
@@ -14,15 +15,15 @@ import type { Resource } from './resource.ts'
 
 type Change = (all: readonly Resource[]) => readonly Resource[] | Refusal
 
-/** One list of operations; in brackets that must be JSON and not only YAML. */
+/** Parses a JSON patch. Text that starts with `[` must be valid JSON, not just YAML. */
 function operationsIn(text: string): Tree | undefined {
   if (text.startsWith('[') && 'problem' in parseJson(text)) return undefined
-  // Operations are read as the API server would, where `yes` is true.
+  // Operations are parsed as YAML 1.1, like API requests, so `yes` is true.
   const list = parseYaml(text)
   return list.ok && isList(list.value) ? list.value : undefined
 }
 
-/** Parts of objects, or one list of operations. */
+/** Parses strategic merge patches, or one JSON patch. */
 function partsIn(text: string): readonly Tree[] | undefined {
   const objects = objectsIn(text, '')
   if (!isRefusal(objects)) return objects.map(({ object }) => object)
@@ -39,7 +40,7 @@ const allOf =
       ? refuse(`${MANY}${patch.source}`)
       : fold(parts, all, (before, part) => patched(before, part, { ...patch, schema: root.schema }))
 
-/** A patch with a target, or one that says by its name what it is about. */
+/** PatchTransformer: selects resources by `target`, or by the patch's own kind and name. */
 export function namedPatch(root: Root, config: TreeMap): Change | Refusal {
   const { patch, path, target, options } = config
   const own = typeof patch === 'string' ? patch.trim() : ''
@@ -57,7 +58,7 @@ export function namedPatch(root: Root, config: TreeMap): Change | Refusal {
   })
 }
 
-/** A path may be the patch itself. */
+/** An entry of `paths` can also be an inline patch. */
 function mergedPatch(root: Root, path: string): readonly Resource[] | Refusal {
   const within = objectsIn(path, '')
   if (!isRefusal(within)) return within
@@ -65,7 +66,7 @@ function mergedPatch(root: Root, path: string): readonly Resource[] | Refusal {
   return isRefusal(text) ? text : objectsIn(String(text), path)
 }
 
-/** Parts of objects that say by their names what they are about. */
+/** PatchStrategicMergeTransformer: each patch selects its resource by kind and name. */
 export function mergedPatches(root: Root, { paths, patches }: TreeMap): Change | Refusal {
   const files = isList(paths) ? paths.map(String) : []
   if (files.length === 0 && !patches) return refuse('empty file path and empty patch content')
@@ -78,7 +79,7 @@ export function mergedPatches(root: Root, { paths, patches }: TreeMap): Change |
     : allOf(root, parts, { target: undefined, source: '' })
 }
 
-/** A list of operations for a target that has a name. */
+/** PatchJson6902Transformer: applies a JSON patch to a named target. */
 export function jsonPatches(root: Root, { target, path, jsonOp }: TreeMap): Change | Refusal {
   if (!isMap(target) || !target.name) return refuse('must specify the target name')
   if (!path && !jsonOp) return refuse('empty file path and empty jsonOp')

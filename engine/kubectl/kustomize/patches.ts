@@ -1,5 +1,5 @@
 /**
- * Patches of a kustomization: parts of an object that are merged into it, or lists of JSON patch operations.
+ * Applies strategic merge patches and JSON patches to resources, with kyaml's merge semantics.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/PatchTransformer.go, sigs.k8s.io/kustomize/kyaml/yaml/merge2
  */
@@ -20,7 +20,7 @@ import { hadIdentity, isSelected, selectionProblem } from './selection.ts'
 
 const DIRECTIVE = '$patch'
 
-/** A patch where nothing was before: what it deletes is not there, and directives have done their work. */
+/** Applies a patch to an empty value, which drops its deletions and directives. */
 const alone = (patch: Tree): Tree | undefined => mergedMapOrValue({}, patch)
 
 function mergedMapOrValue(before: TreeMap, patch: Tree, fields?: Fields): Tree | undefined {
@@ -48,7 +48,7 @@ function mergedValue(before: Tree | undefined, patch: Tree, field: MergedField |
   return mergedMapOrValue(isMap(before) ? before : {}, patch, field?.inside)
 }
 
-/** What the patch names comes first, in its order. */
+/** Merges a list by key. The patch's items come first, in the patch's order. */
 function mergedList(before: readonly Tree[], patch: readonly Tree[], { key, inside }: MergedField): readonly Tree[] {
   const isSame = (one: Tree, other: Tree): boolean =>
     key === undefined ? sameTree(one, other) : sameTree(treeAt(one, key), treeAt(other, key))
@@ -88,7 +88,7 @@ function mergedPorts(before: readonly Tree[], patch: readonly Tree[], key: strin
 
 type Patched = readonly Resource[] | Refusal
 
-/** Changes those that are meant; undefined removes one. */
+/** Updates the selected resources. A change that returns undefined removes the resource. */
 function each(
   all: readonly Resource[],
   isMeant: (one: Resource) => boolean,
@@ -104,7 +104,7 @@ function each(
   return next
 }
 
-/** What a patch may change of what an object is. */
+/** The `options` of a patch: whether it can change a resource's name or kind. */
 export interface PatchFreedom {
   readonly allowNameChange?: boolean
   readonly allowKindChange?: boolean
@@ -126,7 +126,7 @@ const mergeInto =
     )
   }
 
-/** A patch says by its name what it is about; it does not rename, and never moves. */
+/** Restores the name unless allowNameChange is set. The namespace is always restored. */
 function keptName(merged: TreeMap, { metadata }: TreeMap, isNamed: boolean): TreeMap {
   const { name, namespace } = metadata as TreeMap
   const own = withoutKey(merged.metadata as TreeMap, 'namespace')
@@ -152,11 +152,11 @@ function mergeByName(all: readonly Resource[], patch: TreeMap, how: ReadPatch): 
 
 export interface ReadPatch {
   readonly target: TreeMap | undefined
-  /** Where it is from, as messages say it; empty for one of `patchesStrategicMerge`. */
+  /** The patch's source for error messages. Empty for `patchesStrategicMerge`. */
   readonly source: string
   readonly freedom?: PatchFreedom
   readonly schema?: MergeSchema | undefined
-  /** Nobody remembers what was called otherwise before it. */
+  /** The resource's previous ID is not recorded. */
   readonly isForgotten?: true
 }
 
@@ -169,7 +169,7 @@ const withAnnotations = (object: TreeMap): TreeMap =>
     ? object
     : (withTreeAt(object, ['metadata', 'annotations'], {}) as TreeMap)
 
-/** One patch, read: a list of operations needs a target, a part of an object may do without. */
+/** Applies one parsed patch. A JSON patch requires a target; a strategic merge patch does not. */
 export function patched(all: readonly Resource[], patch: Tree, how: ReadPatch): Patched {
   const { target, source, freedom, isForgotten } = how
   const wrong = target && selectionProblem(target, isList(patch) ? '' : unfound(target))

@@ -1,9 +1,9 @@
 /**
- * Generators and transformers with their configurations: those that a kustomization asks for with its own fields, in their fixed order, and
- * those that it names as files.
+ * Configures the built-in generator and transformer plugins, both from kustomization fields, in their fixed order, and
+ * from configuration files.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget_configplugin.go, api/internal/plugins/loader
- * Left out: functions in containers and programs as plugins (`--enable-alpha-plugins`).
+ * Left out: containerized KRM functions and exec plugins (`--enable-alpha-plugins`).
  */
 import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
@@ -17,12 +17,12 @@ import { mergedPlaces, type Settings } from './settings.ts'
 import { configProblem } from './shape.ts'
 import { type Change, TRANSFORMERS } from './transformers.ts'
 
-/** What is to be done, and who says so: annotations may tell. */
+/** A plugin's kind and configuration, and its origin for build annotations. */
 export interface Plugin {
   readonly kind: string
   readonly config: TreeMap
   readonly origin: TreeMap
-  /** The file it is written in, if it is no field of the kustomization. */
+  /** The configuration file, unless a kustomization field configures the plugin. */
   readonly file?: Resource
 }
 
@@ -36,11 +36,11 @@ const mapsIn = (value: Tree | undefined): readonly TreeMap[] => (isList(value) ?
 
 const some = (value: Tree | undefined): boolean => (isList(value) ? value.length > 0 : Boolean(value))
 
-/** Only those of the kinds that a field is for, and only when somebody has written it. */
+/** Configures a plugin only if its kustomization field is set. */
 const when = (value: Tree | undefined, kind: string, config: TreeMap): readonly Own[] =>
   some(value) ? [[kind, config]] : []
 
-/** Where one entry of `labels` goes. */
+/** The FieldSpecs of one entry of `labels`. */
 function labelPlaces({ includeSelectors, includeTemplates, fields }: TreeMap, settings: Settings) {
   const own = mergedPlaces(placesIn(fields), settings.labels)
   const wide = includeSelectors ? settings.commonLabels : includeTemplates ? settings.templateLabels : []
@@ -65,7 +65,7 @@ function labelSteps({ labels, commonLabels }: TreeMap, settings: Settings): read
   ]
 }
 
-/** The changes that a kustomization's own fields ask for, in the order in which they are made. */
+/** The transformers that the kustomization's fields configure, in the order in which they run. */
 export function ownTransformers(kustomization: TreeMap, settings: Settings): readonly Own[] | Refusal {
   const { namespace, namePrefix, nameSuffix, commonAnnotations, patchesStrategicMerge, replacements } = kustomization
   const at = (list: keyof Settings): Tree => settings[list] as unknown as Tree
@@ -110,7 +110,7 @@ export function ownGenerators(kustomization: TreeMap): readonly Own[] {
   ]
 }
 
-/** A file of `generators` or `transformers`, with where it is from. */
+/** Builds a plugin from a configuration file in `generators` or `transformers`. */
 export function pluginIn(file: Resource): Plugin {
   const { name, namespace } = identityOf(file)
   const configuredBy = {
@@ -122,7 +122,7 @@ export function pluginIn(file: Resource): Plugin {
   return { kind: kindOf(file), config: file.object, origin: { configuredIn: file.origin!.path!, configuredBy }, file }
 }
 
-/** Go leaves out what says nothing. */
+/** Drops empty values, like Go's `omitempty`. */
 const written = (value: Tree): Tree =>
   isMap(value)
     ? Object.fromEntries(
@@ -134,7 +134,7 @@ const written = (value: Tree): Tree =>
       ? value.map(written)
       : value
 
-/** As it stands in an error: `Replacements` has no name of its own there. */
+/** Formats a configuration for an error message. Upstream's `Replacements` field has no JSON tag. */
 const shown = ({ replacements, ...config }: TreeMap): string =>
   formatYaml(written(replacements ? { Replacements: replacements } : config))
 

@@ -1,5 +1,5 @@
 /**
- * Names inside objects: when a ConfigMap is renamed, whoever mounts it must follow.
+ * The name reference transformer: when a resource such as a ConfigMap is renamed, updates the fields that refer to it.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/namereferencetransformer.go, api/filters/nameref
  */
@@ -10,7 +10,7 @@ import { fold, isRefusal, type Refusal, refuse } from '../refusal.ts'
 import { atPath, type FieldSpec, inKinds, isAbout, type KindChoice, placesIn } from './fields.ts'
 import { type Identity, identityOf, kindOf, type Resource, resourceText, withObject } from './resource.ts'
 
-/** Places that name an object of some kind. */
+/** The fields (`at`) that refer to objects of one kind (`to`). */
 export interface Reference {
   readonly to: KindChoice
   readonly at: readonly FieldSpec[]
@@ -21,7 +21,7 @@ export const referencesIn = (value: Tree | undefined): readonly Reference[] =>
     ? value.filter(isMap).map(({ fieldSpecs, ...to }) => ({ to: to as KindChoice, at: placesIn(fieldSpecs) }))
     : []
 
-/** Where kinds keep what a Pod is to be like; the others have it at `spec/template/spec`. */
+/** The path of the Pod spec in kinds where it is not `spec/template/spec`. */
 const POD_SPECS: Readonly<Record<string, string>> = {
   Pod: 'spec',
   PodTemplate: 'template/spec',
@@ -44,7 +44,7 @@ const dataPlaces = (kind: 'configMap' | 'secret', volumeField: string): readonly
     ]),
   ].flatMap((path) => inPods(USERS, path))
 
-/** Roles may be about single objects. */
+/** RBAC rules can name individual objects. */
 const RESOURCE_NAMES = inKinds('Role ClusterRole', 'rules/resourceNames')
 
 const inAnnotations = (...names: readonly string[]): readonly FieldSpec[] =>
@@ -127,10 +127,10 @@ export const USUAL_REFERENCES: readonly Reference[] = [
 export const isNamespaced = ({ object }: Resource): boolean =>
   kindOfObject(String(object.apiVersion), String(object.kind))?.namespaced ?? true
 
-/** Whoever says no namespace means the usual one. */
+/** An empty namespace means `default`. */
 const namespaceOf = (identity: Identity): string => identity.namespace || 'default'
 
-/** Accounts may be named from anywhere; else both are in the same namespace or one of them in none. */
+/** A reference must stay within a namespace, unless one side is cluster-scoped or the target is a ServiceAccount. */
 const isInReach = (from: Resource, to: Resource): boolean =>
   !isNamespaced(from) ||
   !isNamespaced(to) ||
@@ -143,7 +143,10 @@ const endAlike = (one: readonly string[], other: readonly string[]): boolean => 
   return String(one.slice(-length)) === String(other.slice(-length))
 }
 
-/** Those that got the same put around their names belong together; at first sight also those that got nothing. */
+/**
+ * Matches resources that received the same name prefixes and suffixes. The non-strict pass also matches those that
+ * received none.
+ */
 const wentTheSameWay =
   (one: Resource, isStrict: boolean) =>
   (other: Resource): boolean =>
@@ -155,13 +158,13 @@ const wentTheSameWay =
 const isFixedRole = (from: Resource, path: string): boolean =>
   path.endsWith('roleRef/name') && isMap(from.object.roleRef)
 
-/** One name in one resource, and what is known of the object behind it. */
+/** One reference in a resource: the referrer, the target kind and the name. */
 interface Mention {
   readonly from: Resource
   readonly to: KindChoice
   readonly path: string
   readonly name: string
-  /** Where the mention itself says a namespace. */
+  /** Set if the reference includes a namespace. */
   readonly namespace?: string
 }
 
@@ -179,7 +182,7 @@ function couldBeMeant(all: readonly Resource[], { from, to, path, name, namespac
   return first.length > 0 ? first : named.filter((one) => namespaceOf(identityOf(one)) === namespace)
 }
 
-/** What a name means: of several, the one that came the same way. */
+/** Selects the target of a reference. Among several candidates, the one with matching prefixes and suffixes wins. */
 function meant(all: readonly Resource[], mention: Mention): Resource | Refusal | undefined {
   const candidates = couldBeMeant(all, mention)
   if (candidates.length < 2) return candidates[0]
@@ -197,7 +200,7 @@ function tooMany({ from, path }: Mention, near: readonly Resource[]): Refusal {
   )
 }
 
-/** A value at a place: a name, a map that has one and perhaps a namespace, or a list of either. */
+/** Updates a reference, which is a name, a map with a name and optional namespace, or a list of either. */
 function followedValue(value: Tree, follow: (name: string, namespace?: string) => Identity | undefined): Tree {
   if (isList(value)) return value.map((item) => followedValue(item, follow))
   if (!isMap(value)) return typeof value === 'string' ? (follow(value)?.name ?? value) : value
@@ -222,7 +225,7 @@ function followed(all: readonly Resource[], from: Resource, { to, at }: Referenc
   return refusal ?? withObject(from, object as TreeMap)
 }
 
-/** All resources with the names of today in them. */
+/** Updates all references to the current names. */
 export const followNames = (
   all: readonly Resource[],
   references: readonly Reference[],

@@ -1,9 +1,9 @@
 /**
- * A directory in a repository of GitHub, as guides name it: `github.com/kubernetes-sigs/gateway-api/config/crd?ref=v1.4.0`. Upstream
- * clones the repository; here only the files are read that are asked for, where GitHub shows them as they are.
+ * Remote bases on GitHub, such as `github.com/kubernetes-sigs/gateway-api/config/crd?ref=v1.4.0`. Upstream clones the
+ * repository; kubefold fetches only the needed files from raw.githubusercontent.com.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/git/repospec.go, cloner.go
- * Left out: other hosts, ssh, submodules, waiting for less or more than usual.
+ * Left out: other hosts, SSH, submodules and the `timeout` parameter.
  */
 import type { Client } from '../client.ts'
 import { type Refusal, refuse } from '../refusal.ts'
@@ -25,7 +25,10 @@ interface Cloned {
   readonly directory: string
 }
 
-/** Its files as if they were on this computer. A page can be read only once. */
+/**
+ * Overlays the repository's files on the local file system. They are cached, because a fetched response can be read
+ * only once.
+ */
 function withFiles(client: Client, root: string, page: (path: string) => string | undefined): Client {
   const { files } = client
   const known = new Map<string, string | undefined>()
@@ -48,7 +51,7 @@ function withFiles(client: Client, root: string, page: (path: string) => string 
   }
 }
 
-/** The directory, and a session that finds it. */
+/** Returns the directory of the simulated clone and a session that can read it. */
 export function cloned(session: Session, address: string): Cloned | Refusal {
   const { client } = session
   const [, repository = '', path = '', query = ''] = REPOSITORY.exec(address) ?? []

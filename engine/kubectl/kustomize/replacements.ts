@@ -1,6 +1,6 @@
 /**
- * Replacements take a value from one object to places in others: `spec.template.spec.containers.[name=web].image`. A place may lie inside of a
- * text that is JSON or YAML itself.
+ * The ReplacementTransformer: copies a value from one resource to field paths in others, such as
+ * `spec.template.spec.containers.[name=web].image`. A path can lead into a string that holds JSON or YAML.
  *
  * Upstream: sigs.k8s.io/kustomize/api/filters/replacement, kyaml/yaml/match.go
  */
@@ -13,7 +13,9 @@ import { loadFile, type Root } from './files.ts'
 import { identitiesOf, identityText, type Resource, withObject } from './resource.ts'
 import { isSelected, selectionProblem } from './selection.ts'
 
-/** The steps of a path: names, numbers, `*`, or `[key=value]` for an item of a list. A dot in a name is escaped or in brackets. */
+/**
+ * Splits a path into names, indexes, `*` and `[key=value]` list selectors. A dot in a name is escaped or in brackets.
+ */
 const stepsOf = (path: string): readonly string[] =>
   [...path.matchAll(/\[[^\]]*\]|(?:\\.|[^.[])+/g)].map(([step]) => step.replaceAll('\\.', '.'))
 
@@ -41,13 +43,13 @@ export function valueAt(value: Tree | undefined, [step, ...rest]: readonly strin
 
 type Change = (value: Tree | undefined) => Tree
 
-/** What is to become of a place, and whether it is made where it is missing. */
+/** The change to apply at a path, and whether missing fields are created. */
 interface Work {
   readonly creates: boolean
   readonly change: Change
 }
 
-/** The value with all places changed that a path leads to; undefined if there is none. */
+/** Updates every field that a path matches. Returns undefined if it matches none. */
 function changed(value: Tree | undefined, steps: readonly string[], work: Work): Tree | undefined {
   const [step, ...rest] = steps
   if (step === undefined) return work.change(value)
@@ -60,7 +62,7 @@ function changed(value: Tree | undefined, steps: readonly string[], work: Work):
   return inner === undefined ? undefined : { ...(value as TreeMap), [name]: inner }
 }
 
-/** A value is a pattern for a part of what is there. */
+/** The value in `[key=value]` is an unanchored regular expression. */
 function isMeantItem(step: string): (item: Tree, index: number) => boolean {
   const [key, pattern = ''] = choiceIn(step) ?? []
   if (step === '*') return () => true
@@ -84,13 +86,13 @@ function changedItems(
   return made === undefined ? undefined : [...items, made]
 }
 
-/** JSON stays JSON, in as many lines as before. */
+/** Serializes a value in the format of the original: YAML, compact JSON or indented JSON. */
 function writtenLike(before: string, value: Tree): string {
   if (!/^\s*[{[]/.test(before)) return formatYaml(value, { keepOrder: true }).trim()
   return goJsonOf(value, before.includes('\n') && before.includes('  ') ? { indent: '  ' } : {})
 }
 
-/** What a text says as JSON or YAML, changed and written down again. A number does not become a word there: then nothing happens. */
+/** Updates a field in embedded JSON or YAML. Replacing a number with a non-number leaves the text unchanged. */
 function changedInside(text: string, steps: readonly string[], work: Work): Tree | undefined {
   const parsed = parseYaml(text)
   if (!parsed.ok || !(isMap(parsed.value) || isList(parsed.value))) return undefined
@@ -117,7 +119,7 @@ function partOf(options: Tree | undefined): Part | undefined {
 
 const isScalar = (value: Tree | undefined): boolean => !isMap(value) && !isList(value)
 
-/** A text stays a text; anything else becomes what its letters mean when nothing is around them. */
+/** A string field stays a string. For other scalars, the value is reparsed as plain YAML. */
 function asWritten(before: Tree | undefined, value: Tree): Tree {
   if (!isScalar(before) || !isScalar(value)) return value
   if (typeof before === 'string') return String(value)
@@ -125,7 +127,7 @@ function asWritten(before: Tree | undefined, value: Tree): Tree {
   return parsed.ok && isScalar(parsed.value) ? parsed.value : value
 }
 
-/** The value itself, or one part of the text that is there put in its place. */
+/** Replaces the whole value, or one delimited segment of it. */
 function placed(before: Tree | undefined, value: Tree, part: Part | undefined): Tree {
   if (!part) return asWritten(before, value)
   const parts = String(before ?? '').split(part.delimiter)
@@ -142,7 +144,7 @@ function optionsText(options: Tree | undefined): string {
 
 const selectorText = (select: TreeMap): string => identityText(select, select)
 
-/** Sources are named to the letter; what is not said may be anything. */
+/** A source selector matches literally, not as a pattern. Unset fields match anything. */
 const isNamed = (resource: Resource, { name, namespace, ...kind }: TreeMap): boolean =>
   isAbout(kind, resource) &&
   identitiesOf(resource).some(
@@ -181,7 +183,7 @@ function replaceIn(resource: Resource, target: TreeMap, value: Tree): Resource |
   })
 }
 
-/** One that names labels rejects all that have them, whatever else it names. */
+/** A reject entry matches by its label and annotation selectors or by its identity; either is enough. */
 function isRejected(resource: Resource, { labelSelector, annotationSelector, ...identity }: TreeMap): boolean {
   const marks = { ...(labelSelector && { labelSelector }), ...(annotationSelector && { annotationSelector }) }
   return [marks, identity].some((some) => Object.keys(some).length > 0 && isSelected(resource, some, true))
@@ -210,7 +212,7 @@ function replaced(all: readonly Resource[], replacement: TreeMap): readonly Reso
     : fold(targets.filter(isMap), all, (before, target) => replacedIn(before, target, value))
 }
 
-/** A replacement as it stands in the kustomization, or those of a file. */
+/** Returns an inline replacement, or loads those in a file. */
 function readReplacement(root: Root, replacement: TreeMap): readonly TreeMap[] | Refusal {
   const { path, source, targets } = replacement
   if (!path) return [replacement]

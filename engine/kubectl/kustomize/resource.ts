@@ -1,4 +1,4 @@
-/** An object on its way through a kustomization, with what it was called before: references and patches may mean any of its names. */
+/** A resource during a kustomize build, with its previous names. References and patches can use any of them. */
 import { goJsonOf } from '../../std/go-value.ts'
 import { type Tree, type TreeMap, treeAt, withTreeAt } from '../../std/tree.ts'
 
@@ -10,14 +10,14 @@ export interface Identity {
 export interface Resource {
   readonly object: TreeMap
   readonly earlier: readonly Identity[]
-  /** What was put before and behind its name, the first first: those that went the same way belong together. */
+  /** The prefixes and suffixes added to its name, in order. They disambiguate name references. */
   readonly prefixes: readonly string[]
   readonly suffixes: readonly string[]
-  /** Its name will end in a hash of its content. */
+  /** A content hash is to be appended to its name. */
   readonly isHashed: boolean
-  /** It is from a chart, which has put it into its namespace itself. */
+  /** It was rendered from a Helm chart, which has already set its namespace. */
   readonly isInflated?: true
-  /** The file it is from, and who has changed it: annotations may tell. */
+  /** Its source and the transformers that ran on it, for build annotations. */
   readonly origin?: TreeMap
   readonly changedBy?: readonly TreeMap[]
   /** The object as it was loaded and after each transformer that changed it. The checker derives source positions from these. */
@@ -57,7 +57,7 @@ export const identityOf = ({ object }: Pick<Resource, 'object'>): Identity => ({
   namespace: textAt(object, 'metadata', 'namespace'),
 })
 
-/** All it was ever called, now first. */
+/** The current identity, then the previous ones from newest to oldest. */
 export const identitiesOf = (resource: Resource): readonly Identity[] => [
   identityOf(resource),
   ...resource.earlier.toReversed(),
@@ -74,20 +74,19 @@ export const newResource = (object: TreeMap, isHashed = false): Resource => ({
   isHashed,
 })
 
-/** The resource as it is now, which remembers what it was called. */
+/** Replaces the object and records its previous identity. */
 export const remembering = (resource: Resource, object: Tree): Resource => ({
   ...resource,
   object: object as TreeMap,
   earlier: [...resource.earlier, identityOf(resource)],
 })
 
-/** The resource with another name. */
 export const renamed = (resource: Resource, name: string): Resource =>
   remembering(resource, withTreeAt(resource.object, ['metadata', 'name'], name))
 
 export const withObject = (resource: Resource, object: Tree): Resource => ({ ...resource, object: object as TreeMap })
 
-/** `Deployment.v1.apps/shop.[noNs]`, as messages name what they looked for. */
+/** Formats a resource ID as in kustomize's messages: `Deployment.v1.apps/shop.[noNs]`. */
 export const identityText = (
   { group = '', version = '', kind = '' }: Readonly<Partial<Record<'group' | 'version' | 'kind', string>>>,
   { name = '', namespace = '' }: Partial<Identity>,
@@ -97,7 +96,7 @@ export const identityText = (
 export const resourceText = (resource: Resource): string =>
   identityText({ ...groupVersionOf(resource), kind: kindOf(resource) }, identityOf(resource))
 
-/** As errors show it, with what is remembered of it as notes. */
+/** Formats a resource for error messages, including kustomize's internal annotations. */
 export function rememberedText(resource: Resource): string {
   const { object, earlier, prefixes, suffixes } = resource
   const notes = {

@@ -1,5 +1,6 @@
 /**
- * Which resources a patch or a replacement is about. Every text is a pattern for the whole of a name.
+ * Selects the resources that a patch or replacement targets. Group, version, kind, name and namespace are anchored
+ * regular expressions.
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/selector.go, api/resmap/reswrangler.go (Select)
  */
@@ -18,7 +19,7 @@ const fits = (wanted: Tree | undefined, ...found: readonly string[]): boolean =>
   return !(pattern instanceof RegExp) || found.some((text) => pattern.test(text))
 }
 
-/** What has no namespace of its own is in the usual one, or can be in none. */
+/** The effective namespace: `default` if empty, or a placeholder for cluster-scoped kinds. */
 const placeOf =
   (resource: Resource) =>
   ({ namespace }: Identity): string =>
@@ -30,7 +31,7 @@ export function hadIdentity(resource: Resource, wanted: Identity): boolean {
   return identitiesOf(resource).some((one) => one.name === wanted.name && namespaceOf(one) === namespaceOf(wanted))
 }
 
-/** Replacements take namespaces as they are written. */
+/** Replacements set `isLiteral` to match the namespace as written instead of the effective one. */
 export function isSelected(resource: Resource, target: TreeMap, isWritten = false): boolean {
   const { group, version } = groupVersionOf(resource)
   const identities = identitiesOf(resource)
@@ -51,7 +52,7 @@ export function isSelected(resource: Resource, target: TreeMap, isWritten = fals
   )
 }
 
-/** A pattern that is none. `context` is what is said in front of that. */
+/** Validates a selector's patterns and label selectors. `context` prefixes a pattern error. */
 export function selectionProblem(target: TreeMap, context = ''): Refusal | undefined {
   for (const field of ['group', 'version', 'kind', 'name', 'namespace']) {
     const pattern = target[field] ? whole(target[field]) : undefined

@@ -1,6 +1,6 @@
 /**
- * Where each kind of change is made. A kustomization may add places for kinds of its own, in files that `configurations` names; who uses
- * it inherits them.
+ * The transformer configuration: the FieldSpecs that each built-in transformer updates. A kustomization extends it
+ * through `configurations`, and its overlays inherit the additions.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/plugins/builtinconfig, api/internal/konfig/builtinpluginconsts
  */
@@ -12,7 +12,7 @@ import { loadFile, type Root } from './files.ts'
 import { type Reference, referencesIn, USUAL_REFERENCES } from './references.ts'
 import { fieldProblem } from './shape.ts'
 
-/** The lists of places, with what errors call them. */
+/** The FieldSpec lists, with their names in error messages. */
 const LISTS = {
   namePrefix: 'NamePrefix',
   nameSuffix: 'NameSuffix',
@@ -51,7 +51,7 @@ const RELATIONS = ['podAffinity', 'podAntiAffinity'].flatMap((relation) => [
   `affinity/${relation}/requiredDuringSchedulingIgnoredDuringExecution`,
 ])
 
-/** Who selects by labels must select by the new ones too. */
+/** The selectors that commonLabels also updates. */
 const SELECTORS: readonly FieldSpec[] = [
   ...inKinds('Service ReplicationController', 'spec/selector', true),
   ...inKinds(`${WORKLOADS} StatefulSet.apps`, 'spec/selector/matchLabels', true),
@@ -67,7 +67,7 @@ const SELECTORS: readonly FieldSpec[] = [
 
 const CONTAINERS = ['containers', 'initContainers']
 
-/** Where `$(NAME)` is looked for in a Pod, and in the kinds that make some. */
+/** The fields in which `$(NAME)` vars are expanded. */
 const VARIABLES: readonly FieldSpec[] = [
   ...CONTAINERS.flatMap((containers) =>
     ['args', 'command', 'env/value', 'volumeMounts/mountPath'].flatMap((path) => [
@@ -109,7 +109,6 @@ export const USUAL_SETTINGS: Settings = {
   nameReference: USUAL_REFERENCES,
 }
 
-/** Before anybody has said anything. */
 export const NO_SETTINGS = {
   ...Object.fromEntries(Object.keys(LISTS).map((list) => [list, []])),
   nameReference: [],
@@ -119,7 +118,7 @@ const covers = (one: FieldSpec, other: FieldSpec): boolean =>
   one.path === other.path &&
   (['group', 'version', 'kind'] as const).every((field) => !other[field] || other[field] === one[field])
 
-/** Places that are new. The same place may not be made by one and only looked for by another. */
+/** Adds new FieldSpecs. Two specs for the same field conflict if they disagree on `create`. */
 export function mergedPlaces(known: readonly FieldSpec[], more: readonly FieldSpec[]): readonly FieldSpec[] | Refusal {
   const all = [...known]
   for (const place of more) {
@@ -153,7 +152,7 @@ function settingsIn(root: Root, path: string): Partial<Settings> | Refusal {
   return { ...Object.fromEntries(lists), nameReference: referencesIn(value.nameReference) }
 }
 
-/** With what the files of `configurations` add. */
+/** Merges in the files listed in `configurations`. */
 export const settingsWith = (root: Root, known: Settings, paths: readonly string[]): Settings | Refusal =>
   fold(paths, known, (settings, path) => {
     const more = settingsIn(root, path)

@@ -1,5 +1,6 @@
 /**
- * What a kustomization may say, field by field, and what Go answers to everything else.
+ * The Go struct definitions of a kustomization and its plugin configurations, used to reproduce Go's JSON decoding
+ * errors.
  *
  * Upstream: sigs.k8s.io/kustomize/api/types
  */
@@ -10,7 +11,10 @@ const GENERATOR =
   'GeneratorArgs.KvPairSources.literals:[]string GeneratorArgs.KvPairSources.files:[]string GeneratorArgs.KvPairSources.envs:[]string'
 const KIND = 'ResId.Gvk.group ResId.Gvk.version ResId.Gvk.kind ResId.name ResId.namespace'
 
-/** The structures with their fields, which are texts unless a type follows. Words before a dot name what a field is embedded in. */
+/**
+ * The fields of each struct, as `name:type`. The type defaults to string, and a dotted prefix names the embedded
+ * structs.
+ */
 const STRUCTURES: Readonly<Record<string, string>> = {
   Kustomization: `TypeMeta.apiVersion TypeMeta.kind metadata:ObjectMeta namespace namePrefix nameSuffix sortOptions:SortOptions
     resources:[]string components:[]string bases:[]string crds:[]string configurations:[]string generators:[]string
@@ -62,7 +66,7 @@ const STRUCTURES: Readonly<Record<string, string>> = {
 
 interface Field {
   readonly name: string
-  /** With what it is embedded in. */
+  /** The name qualified by its embedded structs. */
   readonly path: string
   readonly type: string
 }
@@ -73,7 +77,7 @@ const fieldsOf = (structure: string): readonly Field[] =>
     return { name: path.slice(path.lastIndexOf('.') + 1), path, type }
   })
 
-/** The fields of the whole, as they are written. */
+/** The top-level field names of a kustomization. */
 export const FIELD_NAMES = fieldsOf('Kustomization').map(({ name }) => name)
 
 const SIMPLE: Readonly<Record<string, (value: Tree) => boolean>> = {
@@ -87,10 +91,10 @@ const SIMPLE: Readonly<Record<string, (value: Tree) => boolean>> = {
 const goKind = (value: Tree): string =>
   isList(value) ? 'array' : isMap(value) ? 'object' : typeof value === 'boolean' ? 'bool' : typeof value
 
-/** `Label` is `types.Label` to Go. */
+/** Qualifies a type with its Go package: `Label` becomes `types.Label`. */
 const goType = (type: string): string => type.replace(/([A-Z]\w*)$/, 'types.$1')
 
-/** Where a value stands: the structure it is in, and the way to it. */
+/** The struct that contains a value, and the value's path. */
 interface Place {
   readonly structure: string
   readonly path: readonly string[]
@@ -118,7 +122,7 @@ function valueProblem(value: Tree, type: string, place: Place): string | undefin
     : fieldProblem(value, { structure: type, path: place.path })
 }
 
-/** The first that Go would stumble over: a field nobody knows, or a value that does not fit. */
+/** Returns the first decoding error: an unknown field or a type mismatch. */
 export function fieldProblem(
   map: TreeMap,
   { structure, path }: Place = { structure: 'Kustomization', path: [] },
@@ -132,6 +136,6 @@ export function fieldProblem(
   })
 }
 
-/** The same of a file that configures a plugin: what it does not know it does not mind. */
+/** Validates a plugin's configuration file. Unknown fields are allowed. */
 export const configProblem = (kind: string, config: TreeMap): string | undefined =>
   `${kind}Plugin` in STRUCTURES ? fieldProblem(config, { structure: `${kind}Plugin`, path: [] }, false) : undefined

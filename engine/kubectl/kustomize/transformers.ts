@@ -1,6 +1,6 @@
 /**
- * What a kustomization changes, each change as a function of its configuration: most are written as fields of the kustomization, all may
- * be written as files that `transformers` names.
+ * The built-in transformers. Each is built from a configuration, which comes from a kustomization field or from a file
+ * listed in `transformers`.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins, api/filters
  */
@@ -31,7 +31,7 @@ import { isSelected, selectionProblem } from './selection.ts'
 
 export type Change = (all: readonly Resource[]) => readonly Resource[] | Refusal
 
-/** Reads a configuration. Whatever it names is read now, before the first change is made. */
+/** Configures a transformer. Any files that it refers to are loaded now, before the first transformer runs. */
 type Transformer = (root: Root, config: TreeMap) => Change | Refusal
 
 const text = (value: Tree | undefined): string => (typeof value === 'string' ? value : '')
@@ -54,7 +54,7 @@ const marks =
         : resource,
     )
 
-/** Whose accounts in a binding move along: by the one that every namespace has, all, or nobody's. */
+/** The `setRoleBindingSubjects` modes: which subjects of a binding get the new namespace. */
 const SUBJECTS: Readonly<Record<string, (subject: TreeMap) => boolean>> = {
   defaultOnly: ({ name }) => name === 'default',
   none: () => false,
@@ -63,7 +63,7 @@ const SUBJECTS: Readonly<Record<string, (subject: TreeMap) => boolean>> = {
 
 const isBinding = (resource: Resource): boolean => ['RoleBinding', 'ClusterRoleBinding'].includes(kindOf(resource))
 
-/** Places that are done by themselves. */
+/** The FieldSpecs that the namespace transformer handles specially or skips. */
 const isOwnMatter = (resource: Resource, { path }: FieldSpec): boolean =>
   path === 'metadata/namespace' ||
   (path === 'metadata/name' && resource.object.apiVersion !== 'v1') ||
@@ -98,7 +98,7 @@ const namespaceTransformer: Transformer = (_root, config) => {
   }
 }
 
-/** Names that others in the cluster count on. */
+/** The kinds whose names get no prefix or suffix, because the cluster depends on them. */
 const KEEPS_NAME = [
   { kind: 'CustomResourceDefinition' },
   { kind: 'APIService', group: 'apiregistration.k8s.io' },
@@ -122,7 +122,7 @@ const affix =
     })
   }
 
-/** Its first part is a pattern, as upstream has it. */
+/** As upstream, the image name is a regular expression. */
 const imagePattern = (name: string) => goPattern(`^${name}(:[a-zA-Z0-9_.{}-]*)?(@sha256:[a-zA-Z0-9_.{}-]*)?$`)
 
 function isImage(reference: string, name: string): boolean {
@@ -130,7 +130,7 @@ function isImage(reference: string, name: string): boolean {
   return !('problem' in pattern) && pattern.test(reference)
 }
 
-/** `registry:5000/team/app:v1@sha256:…` in its three parts. */
+/** Splits `registry:5000/team/app:v1@sha256:…` into name, tag and digest. */
 const IMAGE = /^(.*?)(?::([^:/@]*))?(?:@(.*))?$/
 
 function tagAndDigest(tag: string, digest: string, { newTag, digest: newDigest, tagSuffix }: TreeMap) {
@@ -145,7 +145,7 @@ function renamedImage(value: Tree | undefined, image: TreeMap): Tree | undefined
   return `${text(image.newName) || name}${tag ? `:${tag}` : ''}${digest ? `@${digest}` : ''}`
 }
 
-/** Containers are known by the name of their list, so that kinds of one's own have them too. */
+/** Finds containers by the name of their list, so that custom resources are covered too. */
 function withImage(value: Tree, image: TreeMap): Tree {
   if (isList(value)) return value.map((item) => withImage(item, image))
   if (!isMap(value)) return value
@@ -161,7 +161,10 @@ function withImage(value: Tree, image: TreeMap): Tree {
   )
 }
 
-/** Containers first and then all places, some of which are the same: a suffix of a tag comes twice there, also upstream. */
+/**
+ * Updates container lists and then the FieldSpecs, which overlap. As upstream, a tagSuffix is therefore appended twice
+ * there.
+ */
 const imageTransformer: Transformer = (_root, { imageTag, fieldSpecs }) => {
   const image = isMap(imageTag) ? imageTag : {}
   return each((resource) =>
@@ -191,7 +194,7 @@ const replicasTransformer: Transformer =
         )
   }
 
-/** A new part of a path at a place counted from one; whatever stands there moves on. */
+/** Inserts a segment into a file path at a 1-based position. */
 function insertedPart(path: string, position: number, part: string): string {
   const parts = path.split('/')
   const at = Math.min(position - 1, parts.length)

@@ -1,5 +1,5 @@
 /**
- * Whether a validator has changed what it was to look at.
+ * Checks that a validator did not modify the resources.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget.go (runValidators)
  */
@@ -9,13 +9,13 @@ import { type Refusal, refuse } from '../refusal.ts'
 import type { Root } from './files.ts'
 import { type Resource, rememberedText } from './resource.ts'
 
-/** What Go shows of a resource that has no text of its own. */
+/** Go's `%#v` dump of a resource. */
 const dump = ({ client }: Root, ...purpose: readonly string[]): string =>
   `&resource.Resource{RNode:yaml.RNode{fieldPath:[]string(nil), value:(*yaml.Node)(${addressOf(client, ...purpose)}), ShouldKeep:false, Match:[]string(nil)}, refVarNames:[]string(nil)}`
 
 const MARK = 'validated-by'
 
-/** Without the label that a validator may leave. */
+/** Removes the `validated-by` label, which a validator is allowed to add. */
 function unmarked(resource: Resource): Resource {
   const { labels, ...metadata } = resource.object.metadata as TreeMap
   if (!isMap(labels) || !(MARK in labels)) return resource
@@ -24,7 +24,7 @@ function unmarked(resource: Resource): Resource {
   return { ...resource, object: { ...resource.object, metadata: next } }
 }
 
-/** The label is a change where there were others, and so is a patch that only tests. */
+/** Upstream also reports a change if that label joins existing labels, or if a JSON patch only runs a `test`. */
 function isUntouched(before: Resource, after: Resource): boolean {
   const isMarked = unmarked(after) !== after && treeAt(before.object, 'metadata', 'labels') !== undefined
   return !isMarked && before.earlier.length === after.earlier.length && sameTree(before.object, unmarked(after).object)

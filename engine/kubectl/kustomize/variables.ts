@@ -1,5 +1,5 @@
 /**
- * Variables of a kustomization: `$(NAME)` stands for a field of some object. Replacements have taken their place.
+ * The deprecated `vars` field: expands `$(NAME)` to a field of another resource. Replacements supersede it.
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/refvartransformer.go
  */
@@ -31,11 +31,11 @@ function valuesOf(all: readonly Resource[], variables: readonly TreeMap[]): Read
 
 export interface Expanded {
   readonly resources: readonly Resource[]
-  /** Variables that nobody uses. */
+  /** The vars that were never referenced. */
   readonly unused: readonly string[]
 }
 
-/** A text that is nothing but a variable becomes its value, whatever that is. */
+/** Expands vars. A string that consists of a single var takes the value with its type. */
 export function withVariables(
   all: readonly Resource[],
   variables: readonly TreeMap[],

@@ -1,5 +1,5 @@
 /**
- * `-o custom-columns=NAME:.metadata.name,…`: a table of one's own.
+ * The custom-columns printer: `-o custom-columns=NAME:.metadata.name,…`.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/get/customcolumn.go
  */
@@ -18,7 +18,7 @@ import { isRefusal, type Refusal, refuse } from '../refusal.ts'
 
 export interface CustomColumn {
   readonly header: string
-  /** What is no path is told of when the first object comes. */
+  /** A parse error is reported only when the first object is printed. */
   readonly path: JsonPath | JsonPathProblem
 }
 
@@ -28,7 +28,7 @@ function pathFor(spec: string): CustomColumn['path'] | Refusal {
   return parseJsonPath(relaxed)
 }
 
-/** The columns of a specification on the command line. */
+/** Parses a column specification from the command line. */
 export function parseColumns(spec: string): readonly CustomColumn[] | Refusal {
   if (spec === '') return refuse('custom-columns format specified but no custom columns given')
   const columns: CustomColumn[] = []
@@ -42,7 +42,7 @@ export function parseColumns(spec: string): readonly CustomColumn[] | Refusal {
   return columns
 }
 
-/** The columns of a file: headers in the first line, paths in the second. */
+/** Parses a column file: headers on the first line, paths on the second. */
 export function parseColumnFile(text: string): readonly CustomColumn[] | Refusal {
   const [headers, paths] = text
     .split('\n')
@@ -67,7 +67,7 @@ export function parseColumnFile(text: string): readonly CustomColumn[] | Refusal
   return columns
 }
 
-/** The cells of one object, or why they cannot be found. */
+/** Evaluates the columns for one object. */
 export function customCells(columns: readonly CustomColumn[], object: TreeMap): readonly string[] | Refusal {
   const cells: string[] = []
   for (const { path } of columns) {

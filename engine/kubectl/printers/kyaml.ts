@@ -1,6 +1,6 @@
 /**
- * KYAML: YAML that no indentation can break, for people who edit it by hand. Braces and brackets everywhere, strings always
- * quoted, keys only where they must be.
+ * The KYAML printer. KYAML is a subset of YAML that does not depend on indentation: flow style everywhere, always
+ * quoted strings, and keys quoted only when necessary.
  *
  * Upstream: sigs.k8s.io/yaml/kyaml
  */
@@ -25,7 +25,7 @@ const UNSAFE = /["\\\u0000-\u001f\u007f-\u009f]/g
 const escaped = (text: string): string =>
   text.replace(UNSAFE, (letter) => ESCAPE[letter] ?? `\\x${letter.charCodeAt(0).toString(16).padStart(2, '0')}`)
 
-/** A text of several lines, one below the other; a backslash protects leading blanks. */
+/** Formats a multi-line string with one source line per line. A backslash preserves leading spaces. */
 function lines(text: string, indent: string): string {
   const parts = text.split('\n')
   const last = parts.pop()!

@@ -1,6 +1,5 @@
 /**
- * `-o`: one object after another as YAML, JSON, a name, or through a template. Every command that prints objects has a
- * printer made here; what a command does not know is refused with the list of what it knows.
+ * The printers for `-o`: name, YAML, KYAML, JSON, JSONPath and Go templates. Also parses --dry-run.
  *
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/print_flags.go, printers
  */
@@ -54,17 +53,17 @@ export const PRINT_FLAGS: Flags = {
   template: { kind: 'string', help: 'A template, or the path of one, for -o=go-template and -o=go-template-file.' },
 }
 
-/** Prints objects one after another; where it stands is the printer's own. */
+/** Prints a sequence of objects. A printer can be stateful, for example to separate YAML documents. */
 export interface Printer {
   readonly print: (object: TreeMap) => Refusal | undefined
 }
 
 export interface PrinterOptions {
-  /** Objects of a Go type keep the order of their fields in JSON. */
+  /** Keep the key order in JSON, as Go does for typed objects. */
   readonly keepOrder?: boolean
-  /** What may be asked for, where it is more than usual. */
+  /** The allowed formats to list in errors, if the command has more than the default. */
   readonly formats?: readonly string[]
-  /** What stands behind a name when nothing else is asked for: `created`. */
+  /** The word printed after the name when there is no `-o`, such as `created`. */
   readonly operation?: string
 }
 
@@ -157,7 +156,7 @@ const TEMPLATE_FORMATS: Readonly<Record<string, 'jsonpath' | 'json' | 'go'>> = {
   templatefile: 'go',
 }
 
-/** `jsonpath={.x}` in its two halves; the template may come from --template. */
+/** Splits `jsonpath={.x}` into format and template. The template can also come from --template. */
 export function splitOutput(output: string, template: string): readonly [format: string, argument: string] {
   const equals = output.indexOf('=')
   const format = equals < 0 ? output : output.slice(0, equals)
@@ -200,7 +199,7 @@ export const unknownFormat = (output: string, formats: readonly string[] = OUTPU
     `unable to match a printer suitable for the output format ${goQuote(output)}, allowed formats are: ${[...formats].sort().join(',')}`,
   )
 
-/** The printer that `-o` asks for; without it, names with what was done to them. */
+/** Builds the printer for `-o`. The default prints the name and the operation. */
 export function printerFor(session: Session, flags: FlagValues, options: PrinterOptions = {}): Printer | Refusal {
   const output = flags.text('output')
   const keepOrder = options.keepOrder ?? false
@@ -209,7 +208,7 @@ export function printerFor(session: Session, flags: FlagValues, options: Printer
   const [format, argument] = splitOutput(output, template)
   if (output === '' && template === '') return namePrinter(session, options.operation ?? '')
   if (output === '') return templated(session, 'go-template', template, flags, keepOrder)
-  // With --template the format stands alone.
+  // With --template, the format must not include a template.
   if (template !== '' && format !== output) return unknownFormat(output, options.formats)
   const plain = output.toLowerCase()
   if (plain === 'name') return namePrinter(session, '')
@@ -237,7 +236,7 @@ export const DRY_RUN_FLAG: Flags = {
   },
 }
 
-/** What --dry-run says, with the warnings of its old spellings. */
+/** Parses --dry-run and warns about its deprecated forms. */
 export function dryRunOf(session: Session, flags: FlagValues): DryRun | Refusal {
   const value = flags.text('dry-run')
   if (value === 'none' || value === 'client' || value === 'server') return value

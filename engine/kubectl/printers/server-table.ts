@@ -1,6 +1,6 @@
 /**
- * Tables as the API server sends them, printed: which columns are shown, and what kubectl adds of its own (namespaces, kinds,
- * labels). The server decides what a Pod's row says; kubectl only lines it up.
+ * Prints the Table objects that the API server returns. The server computes the cells; kubectl selects columns, adds
+ * namespaces, kinds and labels, and aligns them.
  *
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/printers/tableprinter.go
  */
@@ -15,7 +15,7 @@ export interface TableOptions {
   readonly wide: boolean
   readonly noHeaders: boolean
   readonly withNamespace: boolean
-  /** `deployment.apps`, put before each name. */
+  /** The prefix of each name, such as `deployment.apps`. */
   readonly kind: string
   readonly showLabels: boolean
   readonly labelColumns: readonly string[]
@@ -39,7 +39,7 @@ const definitionsOf = (table: TreeMap): readonly Definition[] =>
     priority: Number(treeAt(column, 'priority') ?? 0),
   }))
 
-/** Letters that could drive a terminal are shown, not sent. */
+/** Escapes terminal control characters. */
 const harmless = (text: string): string => text.replaceAll('\u001b', '^[').replace(/\r/g, '\\r')
 
 function cellText(cell: Tree | undefined): string {
@@ -86,7 +86,7 @@ export function tableColumns(table: TreeMap, options: TableOptions): Columns {
   const definitions = definitionsOf(table)
   const indexes = definitions.map((_definition, index) => index)
   const shown = indexes.filter((index) => options.wide || definitions[index]!.priority === 0)
-  // Only the first says which object it is; others may name something else.
+  // Only the first name column identifies the object.
   const names = indexes
     .filter((index) => definitions[index]!.format === 'name' || definitions[index]!.name.toLowerCase() === 'name')
     .slice(0, 1)
@@ -99,7 +99,7 @@ export function tableColumns(table: TreeMap, options: TableOptions): Columns {
   return { headers, rows: tableRows(table).map((row) => rowCells(row, shown, names, options)) }
 }
 
-/** The table kubectl makes when the server sends plain objects: a name and an age. */
+/** The default NAME and AGE table, used when the server returns plain objects. */
 export function plainColumns(objects: readonly TreeMap[], options: TableOptions, nowUnix: Millis): Columns {
   const table: TreeMap = {
     kind: 'Table',
@@ -123,7 +123,7 @@ export function ageText(timestamp: unknown, nowUnix: Millis): string {
 export const tableText = ({ headers, rows }: Columns, noHeaders: boolean): string =>
   alignRows(noHeaders ? rows : [headers, ...rows])
 
-/** For rows that come one by one: columns keep the width they once had. */
+/** Aligns streamed rows. Columns never become narrower than `widths`. */
 export const rememberingText = (
   rows: readonly (readonly string[])[],
   widths: readonly number[],

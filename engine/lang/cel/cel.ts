@@ -1,7 +1,7 @@
 /**
- * CEL, the language in which rules and policies are written: an expression is read once, what is wrong with it is told as upstream tells it, and
- * then it is asked as often as one likes. The same values have the same answer. Libraries know the language, but not what a server says to
- * those who make mistakes in it.
+ * The Common Expression Language (CEL), used by CRD validation rules and admission policies. An expression is compiled
+ * once and evaluated many times. It is implemented here because existing libraries do not reproduce cel-go's error
+ * messages.
  *
  * Upstream: github.com/google/cel-go/cel, common/{error,source}.go
  */
@@ -27,7 +27,7 @@ export const NO_FUNCTIONS = functionsOf()
 export interface Program {
   readonly type: Type
   readonly ask: (names: Readonly<Record<string, Value>>) => Value
-  /** At worst, where what it speaks of is no longer than that. */
+  /** The worst-case cost, given the size limits of the inputs. */
   readonly cost: (of: Place) => number
 }
 
@@ -35,11 +35,11 @@ export interface Unreadable {
   readonly problem: string
 }
 
-/** Wide letters get wide marks. */
+/** Non-ASCII characters get full-width markers. */
 const marksUnder = (letters: string, mark: string, wide: string): string =>
   [...letters].map((letter) => (letter.charCodeAt(0) > 127 ? wide : mark)).join('')
 
-/** Every mistake with the line in which it is, and a mark under the place. */
+/** Formats an error with its source line and a caret. */
 function shown(source: string, { at, text }: Mistake): string {
   if (source === '') return `ERROR: <input>:1:0: ${text}`
   const before = source.slice(0, at).split('\n')

@@ -1,6 +1,5 @@
 /**
- * Looks at the types of an expression before anybody asks it: which fields there are, and whether operators and functions take what they
- * are given. All that is wrong is told, in upstream's words.
+ * The CEL type checker: resolves fields and overloads, and reports all errors with upstream's messages.
  *
  * Upstream: github.com/google/cel-go/checker/{checker,errors}.go
  */
@@ -27,17 +26,17 @@ import {
 } from './types.ts'
 import { kindOf } from './values.ts'
 
-/** What an expression may speak of. */
+/** The declarations available to an expression. */
 export interface Scope {
   readonly variables: Readonly<Record<string, Type>>
   readonly functions: Functions
-  /** Types of which it may make objects. */
+  /** The object types that it can construct. */
   readonly objects?: (name: string) => Type | undefined
 }
 
 interface Checking extends Scope {
   readonly mistakes: Mistake[]
-  /** Of what is of the right type: told only when everything is. */
+  /** Findings of the AST validators, reported only if there are no type errors. */
   readonly doubts: Mistake[]
   readonly types: Map<Node, Type>
 }
@@ -52,8 +51,6 @@ const undeclared = (checking: Checking, at: number, name: string): Type =>
 
 const isOptional = ({ name }: Type): boolean => name === 'optional_type'
 
-// ---- names and fields ----
-
 const TYPE_NAMES =
   /^(?:int|uint|double|string|bytes|bool|list|map|null_type|type|dyn|google\.protobuf\.(?:Timestamp|Duration))$/
 
@@ -66,7 +63,7 @@ function nameType(checking: Checking, name: string, at: number): Type {
   return made ? { name: 'type', of: [made] } : undeclared(checking, at, name)
 }
 
-/** Of something optional the field is optional, too. */
+/** A field of an optional value is optional too. */
 function fieldType(checking: Checking, of: Type, name: string, at: number): Type {
   if (isOptional(of)) return optionalOf(fieldType(checking, of.of![0]!, name, at))
   if (isAny(of)) return of
@@ -74,8 +71,6 @@ function fieldType(checking: Checking, of: Type, name: string, at: number): Type
   if (!of.field) return wrong(checking, at, `type '${typeText(of)}' does not support field selection`)
   return of.field(name) ?? wrong(checking, at, `undefined field '${name}'`)
 }
-
-// ---- calls ----
 
 const argsText = (takes: readonly Type[], isMember: boolean): string => {
   const texts = takes.map(typeText)
@@ -89,7 +84,7 @@ function resultOf(overload: Overload, given: readonly Type[]): Type | undefined 
   return isFine ? settled(overload.gives, letters) : undefined
 }
 
-/** Where several signatures fit, what comes out is known only if they agree. */
+/** If several overloads match with different result types, the result is `dyn`. */
 function callType(checking: Checking, { name, at }: Call, given: readonly Type[], isMember: boolean): Type {
   const overloads = checking.functions.get(name)
   if (!overloads) return undeclared(checking, at, name.replace(/^.*\./, ''))
@@ -114,7 +109,7 @@ function mustBe(checking: Checking, { at }: Node, wanted: Type, found: Type): vo
     wrong(checking, at, `expected type '${typeText(wanted)}' but found '${typeText(found)}'`)
 }
 
-/** `sets.contains(…)` is the name of a function, and no call on something. */
+/** `sets.contains(…)` is a namespaced function, not a member call. */
 export const ownName = ({ name, target }: Call, functions: Functions): string | undefined =>
   target?.is === 'name' && functions.has(`${target.name}.${name}`) ? `${target.name}.${name}` : undefined
 
@@ -125,7 +120,7 @@ const LITERALS: Readonly<Record<string, RegExp>> = {
 
 const isPattern = (source: string): boolean => withPattern(source, () => true) === true
 
-/** What a text says that stands there is looked at before anybody asks. */
+/** Validates literal timestamps, durations and regular expressions at compile time. */
 function doubtLiteral({ doubts }: Checking, { name, args }: Call): void {
   const last = args.at(-1)
   if (last?.is !== 'literal' || typeof last.value !== 'string') return
@@ -143,12 +138,10 @@ function callIn(checking: Checking, call: Call): Type {
   return callType(checking, whole ? { ...call, name: whole } : call, given, target.length > 0)
 }
 
-// ---- lists, maps, objects ----
-
 const isEmpty = (node: Node): boolean =>
   (node.is === 'list' && node.items.length === 0) || (node.is === 'map' && node.entries.length === 0)
 
-/** Of several types the one that all have; where they differ nothing is known. */
+/** The common type of the elements; `dyn` if they differ. */
 function common(checking: Checking, nodes: readonly Node[], types: readonly Type[]): Type {
   const told = types.filter((_type, index) => !isEmpty(nodes[index]!))
   const first = told[0] ?? types[0] ?? DYN
@@ -201,8 +194,6 @@ function objectIn(checking: Checking, { type, fields, at }: Extract<Node, { is: 
   return made
 }
 
-// ---- walks ----
-
 const WALKED: Readonly<Record<string, (range: Type) => readonly Type[]>> = {
   list: ({ of }) => [INT, of![0]!],
   map: ({ of }) => of!,
@@ -210,7 +201,7 @@ const WALKED: Readonly<Record<string, (range: Type) => readonly Type[]>> = {
   '!error!': () => [DYN, DYN],
 }
 
-/** One name is that of the item, or of the key; two are both. */
+/** The comprehension's variables: one binds the list item or map key, two bind index or key and value. */
 function namesOf(checking: Checking, { range, names, name }: Walk, type: Type): Readonly<Record<string, Type>> {
   if (name.startsWith('opt')) return { [names[0]!]: inner(type) }
   const text = `expression of type '${typeText(type)}' cannot be range of a comprehension (must be list, map, or dynamic)`
@@ -239,8 +230,6 @@ function walkIn(checking: Checking, walk: Walk): Type {
   if (asks) mustBe(checking, walk.steps[0]!, BOOL, types[0]!)
   return result?.(range, types.at(-1)!) ?? BOOL
 }
-
-// ---- the whole ----
 
 function typeIn(checking: Checking, node: Node): Type {
   const type = typeOfNode(checking, node)
@@ -275,7 +264,7 @@ function typeOfNode(checking: Checking, node: Node): Type {
 }
 
 export interface Checked {
-  /** Of the expression and of each part of it. */
+  /** The type of every subexpression. */
   readonly types: ReadonlyMap<Node, Type>
   readonly mistakes: readonly Mistake[]
 }

@@ -1,4 +1,7 @@
-/** Costs as a real API server of v1.36.3 estimated them: how often a list of such objects may be as long as the budget allows tells the price of one. */
+/**
+ * The expected costs come from a real v1.36.3 API server. Each was derived from the largest `maxItems` at which a list
+ * of such objects fits the budget.
+ */
 import { expect, test } from 'vitest'
 import { longestOf } from '../../api/custom/sizes.ts'
 import { compile } from '../../api/expressions/language.ts'

@@ -1,9 +1,11 @@
 /**
- * What an expression costs at worst, before anybody asks it: every step has its price, and what goes through lists, maps and texts pays for as
- * many items and letters as there may be. Where nothing is known of a length, there may be more than anybody can pay for.
- * Left out: a slip of upstream's, which sometimes takes one field of an item for another (`os.all(o, o.tags.all(t, t != o.name))`).
+ * Static estimation of a CEL expression's worst-case cost. Operations on lists, maps and strings scale with their
+ * maximum size; an unknown size counts as unbounded.
  *
- * Upstream: github.com/google/cel-go/{checker/cost,parser/macro,ext/sets}.go, staging/src/k8s.io/apiserver/pkg/cel/library/cost.go
+ * Upstream: github.com/google/cel-go/{checker/cost,parser/macro,ext/sets}.go,
+ * staging/src/k8s.io/apiserver/pkg/cel/library/cost.go
+ * Left out: an upstream bug that sometimes confuses the fields of a list item (`os.all(o, o.tags.all(t, t !=
+ * o.name))`).
  */
 import { ownName } from './check.ts'
 import type { Functions } from './functions.ts'
@@ -11,23 +13,23 @@ import type { Call, Entry, NamedField, Node, Walk } from './parse.ts'
 import { DYN, isAny, type Type } from './types.ts'
 import { isSpecial, type Value } from './values.ts'
 
-/** A value that somebody brings: how long it may be, and what is inside. */
+/** The maximum size of an input value and of its children. */
 export interface Place {
   readonly most: number
-  /** By the name of a field, or one of these. */
+  /** Takes a field name, `ITEMS` or `KEYS`. */
   readonly inside: (step: string | typeof ITEMS | typeof KEYS) => Place | undefined
 }
 
 export const ITEMS = '@items'
 export const KEYS = '@keys'
 
-/** How many items, entries or letters there are: at least, and at most. */
+/** The minimum and maximum number of items, entries or characters. */
 interface Length {
   readonly least: number
   readonly most: number
 }
 
-/** The lengths of what is in a list or a map that the expression itself puts together. */
+/** The sizes of the elements of a list or map that the expression builds. */
 interface Content {
   readonly key: Length
   readonly value: Length
@@ -37,7 +39,7 @@ interface Priced {
   readonly cost: number
   readonly length?: Length | undefined
   readonly content?: Content | undefined
-  /** Undefined for what the expression itself makes. */
+  /** Undefined for values that the expression builds. */
   readonly place?: Place | undefined
 }
 
@@ -48,11 +50,9 @@ interface Pricing {
   readonly names: Readonly<Record<string, Priced>>
 }
 
-// ---- amounts ----
-
 const ENDLESS = 2 ** 64
 
-/** Upstream counts no further. */
+/** Upstream saturates at this value. */
 export const capped = (amount: number): number => Math.min(amount, ENDLESS)
 const exactly = (length: number): Length => ({ least: length, most: length })
 const upTo = (most: number): Length => ({ least: 0, most: capped(most) })
@@ -69,7 +69,7 @@ const together = (one: Length, other: Length): Length => ({
   most: capped(one.most + other.most),
 })
 
-/** Of reading so many letters. */
+/** The cost of traversing a string. */
 const reading = ({ most }: Length, times = 1): number => capped(Math.ceil(most * (times * 0.1)))
 
 const searching = (pattern: Length): number => capped(Math.ceil(pattern.most * 0.25))
@@ -78,14 +78,12 @@ const LIST_COST = 10
 const MAP_COST = 30
 const OBJECT_COST = 40
 
-// ---- lengths ----
-
 function lengthOfLiteral(value: Value): Length | undefined {
   if (typeof value === 'string') return exactly([...value].length)
   return exactly(isSpecial(value) && value.type === 'bytes' ? (value.is as readonly number[]).length : 1)
 }
 
-/** What the text of the expression itself shows. */
+/** The size of a literal. */
 function lengthShown(node: Node): Length | undefined {
   if (node.is === 'literal') return lengthOfLiteral(node.value)
   if (node.is === 'list') return exactly(node.items.length)
@@ -99,7 +97,7 @@ const isScalar = ({ name, of }: Type): boolean =>
 
 const lengthOfScalar = (type: Type): Length | undefined => (isScalar(type) ? exactly(1) : undefined)
 
-/** Where a way leads to no value that is known. */
+/** The result of a path that leads to no known value. */
 const NOWHERE: Place = { most: Number.NaN, inside: () => undefined }
 
 const lengthAt = (place: Place | undefined): Length | undefined =>
@@ -107,11 +105,9 @@ const lengthAt = (place: Place | undefined): Length | undefined =>
 
 const lengthOf = ({ length }: Priced): Length => length ?? UNKNOWN
 
-/** Upstream begins at the whole object where the expression itself made something. */
+/** For values that the expression builds, upstream starts again at the root object. */
 const inside = ({ of }: Pricing, { place }: Priced, step: string): Place =>
   place ? (place.inside(step) ?? NOWHERE) : of
-
-// ---- calls ----
 
 interface Given {
   readonly nodes: readonly Node[]
@@ -140,7 +136,7 @@ const adding: Price = ({ types: [type], lengths: [one, other], priced }) => {
   return { cost: may(type!, ...TEXTS) ? reading(length) : 1, length, content }
 }
 
-/** The lengths of what is in a list, and what it costs to look at each. */
+/** The size of a list's items, and the cost of visiting one. */
 function itemsIn({ types, priced }: Given): { readonly item: Length; readonly cost: number } {
   const [type] = types[0]!.of ?? []
   const item = lengthAt(priced[0]!.place?.inside(ITEMS)) ?? UNKNOWN
@@ -154,7 +150,7 @@ const lookingThrough: Price = (given) => {
 
 const rewriting: Price = ({ lengths: [text] }) => ({ cost: reading(text!), length: text })
 
-/** The longest that can come of it: an empty text is found between all letters. */
+/** The longest possible result. An empty pattern matches between all characters. */
 function longestReplaced(text: Length, old: Length, now: Length): number {
   if (old.least === 0) return (text.most + 1) * now.most + text.most
   return now.most <= old.least ? text.most : Math.ceil(text.most / old.least) * now.most
@@ -177,28 +173,28 @@ const matching: Price = ({ lengths: [text, pattern] }) => ({
   cost: capped(reading(together(text!, exactly(1))) * searching(pattern!)),
 })
 
-/** What a text says is found by reading it. */
+/** The cost of parsing a string. */
 const understanding =
   (times = 1): Price =>
   ({ lengths }) => ({ cost: reading(lengths[0]!, times) })
 
-/** A letter takes up to four bytes. */
+/** A character takes up to four bytes. */
 const toBytes: Price = ({ types: [type], lengths: [text] }) =>
   may(type!, 'string') ? { cost: reading(text!), length: upTo(text!.most * 4) } : { cost: 1 }
 
 const toText: Price = ({ types: [type], lengths: [bytes] }) =>
   type!.name === 'bytes' ? { cost: reading(bytes!), length: upTo(bytes!.most) } : { cost: 1 }
 
-/** In quotes, with a mark before every letter at worst. */
+/** In the worst case, every character is escaped. */
 const quoting: Price = ({ lengths: [text] }) => ({ cost: reading(text!), length: upTo(text!.most * 2 + 2) })
 
 const isText = (type: Type | undefined): boolean => type !== undefined && TEXTS.includes(type.name)
 
-/** Each item is compared with each. */
+/** The cost of comparing all pairs of items. */
 const comparingAll = (items: Length, areTexts: boolean): number =>
   capped(Math.ceil(items.most ** 2 * (areTexts ? 2.1 : 2)) + LIST_COST + 1)
 
-/** Upstream thinks that as many come out as were compared. */
+/** Upstream estimates the result size as the number of comparisons. */
 const compared = ({ most }: Length): Length => upTo(most ** 2)
 
 const sorting: Price = ({ types: [type], lengths: [list] }) => ({
@@ -218,7 +214,7 @@ const ofSets =
   (times: number): Price =>
   ({ lengths: [one, other] }) => ({ cost: capped(one!.most * other!.most * times + 1) })
 
-/** An address has sixteen bytes at most. */
+/** An IP address has at most 16 bytes. */
 const ADDRESS = exactly(16)
 
 const containing =
@@ -280,7 +276,7 @@ const PRICES: Readonly<Record<string, Price>> = {
   'sets.equivalent': ofSets(2),
   containsIP: containing(0),
   containsCIDR: containing(reading(ADDRESS) + 1),
-  /** Two questions to the authorizer are as much as an expression may ask. */
+  /** The budget allows two authorizer checks per expression. */
   check: () => ({ cost: 350_000 }),
 }
 
@@ -291,7 +287,7 @@ const sum = (priced: readonly Priced[]): number => capped(priced.reduce((total, 
 const inOrder = (pricing: Pricing, nodes: readonly Node[]): readonly Priced[] =>
   nodes.map((node) => price(pricing, node))
 
-/** One of two. */
+/** The conditional operator. */
 function choosing([condition, one, other]: readonly Priced[]): Priced {
   return {
     cost: capped(condition!.cost + Math.max(one!.cost, other!.cost)),
@@ -318,15 +314,13 @@ function callCost(pricing: Pricing, call: Call): Priced {
   return { ...made, cost: capped(sum(priced) + made.cost) }
 }
 
-// ---- walks ----
-
-/** The item, entry or key at which a walk has arrived. */
+/** The estimate for a comprehension's loop variable. */
 function stepped(pricing: Pricing, range: Priced, type: Type, isKey: boolean): Priced {
   const place = inside(pricing, range, isKey ? KEYS : ITEMS)
   return { cost: 1, place, length: lengthAt(place) ?? lengthOfScalar(type) ?? range.content?.[isKey ? 'key' : 'value'] }
 }
 
-/** One name is that of the item of a list, or of the key of a map; two are both. */
+/** One variable binds the list item or map key; two bind index or key and value. */
 function namesIn(pricing: Pricing, { name, range, names: [one, two] }: Walk, priced: Priced): Pricing['names'] {
   const type = pricing.types.get(range)!
   const [first = DYN, last = first] = type.of ?? []
@@ -338,13 +332,13 @@ function namesIn(pricing: Pricing, { name, range, names: [one, two] }: Walk, pri
 }
 
 interface Steps {
-  /** Of each round, on top of what the steps cost. */
+  /** The overhead per iteration. */
   readonly round: number
-  /** Once. */
+  /** The fixed overhead. */
   readonly once: number
 }
 
-/** What the hidden parts of each walk cost: where it begins, whether it goes on, how the result is put together. */
+/** The cost of each macro's expansion: initializer, loop condition and accumulator. */
 const ROUNDS: Readonly<Record<string, Steps>> = {
   all: { round: 3, once: 1 },
   exists: { round: 4, once: 1 },
@@ -358,7 +352,7 @@ const ROUNDS: Readonly<Record<string, Steps>> = {
   sortBy: { round: 12, once: 2 * LIST_COST + 3 },
 }
 
-/** Whether there is something is asked first, and then what it is. */
+/** The optional macros expand to a `hasValue()` check followed by `value()`. */
 const maybe = (range: Priced, steps: readonly Priced[], own: number): Priced => ({
   cost: capped(2 * (range.cost + 1) + LIST_COST + sum(steps) + own),
 })
@@ -383,8 +377,6 @@ function walkCost(pricing: Pricing, walk: Walk): Priced {
   return { cost, length, content: { key: exactly(1), value: either(exactly(0), lengthOf(kept)) } }
 }
 
-// ---- the whole ----
-
 function fieldCost(pricing: Pricing, node: Extract<Node, { is: 'field' }>): Priced {
   const of = price(pricing, node.of)
   const type = pricing.types.get(node.of)!
@@ -393,7 +385,7 @@ function fieldCost(pricing: Pricing, node: Extract<Node, { is: 'field' }>): Pric
   return { cost: of.cost + (isLookedUp ? 1 : 0), place: inside(pricing, of, node.name) }
 }
 
-/** What is in a list or a map that stands there. */
+/** The size range of a literal's elements. */
 const common = (priced: readonly Priced[]): Length =>
   priced.map(lengthOf).reduce(either, priced[0] ? lengthOf(priced[0]) : exactly(0))
 
@@ -443,6 +435,6 @@ function price(pricing: Pricing, node: Node): Priced {
   return { ...priced, length }
 }
 
-/** In units of which one is about fifty nanoseconds. */
+/** One cost unit is about 50 nanoseconds. */
 export const worstCost = (node: Node, about: Omit<Pricing, 'names'>): number =>
   price({ ...about, names: {} }, node).cost

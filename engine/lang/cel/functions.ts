@@ -1,6 +1,6 @@
 /**
- * Functions and operators of expressions are a table: for each signature what it does. The signature is all that is said of it: whoever looks at
- * types before anybody asks reads the same lines as whoever answers.
+ * CEL functions and operators are declared in tables that map a signature to its implementation. The type checker and
+ * the interpreter use the same tables.
  *
  * Upstream: github.com/google/cel-go/common/{decls,stdlib}
  */
@@ -10,19 +10,19 @@ import { failed, isFailed, kindOf, type Value } from './values.ts'
 // biome-ignore lint/suspicious/noExplicitAny: the signature says of which type they are
 type Does = (...args: any[]) => Value
 
-/** `string.startsWith(string): bool` */
+/** Keys are signatures such as `string.startsWith(string): bool`. */
 export type Table = Readonly<Record<string, Does>>
 
 export interface Overload {
   readonly name: string
-  /** The first of them stands before the dot. */
+  /** The first parameter is the receiver. */
   readonly isMember: boolean
   readonly takes: readonly Type[]
   readonly gives: Type
   readonly does: Does
 }
 
-/** Before these a dot belongs to the name; before others it follows a value. */
+/** The listed prefixes are namespaces; any other prefix is a receiver type. */
 const SIGNATURE =
   /^(?:(?!(?:optional|sets|strings|lists|ip|format|jsonpatch)\.)(.+?)\.(?=\w+\())?([^(]+)\((.*)\): (.+)$/
 
@@ -42,7 +42,7 @@ export function functionsOf(...tables: readonly Table[]): Functions {
 const accepts = (wanted: Type, value: Value): boolean =>
   wanted.name === 'dyn' || wanted.name.length === 1 || wanted.name === kindOf(value)
 
-/** Does what the first signature says that the values fit. */
+/** Calls the first overload that accepts the arguments. */
 export function perform(overloads: readonly Overload[], isMember: boolean, args: readonly Value[]): Value {
   const wrong = args.find(isFailed)
   if (wrong) return wrong

@@ -1,5 +1,5 @@
 /**
- * What expressions can do with lists, also with those that are sets.
+ * CEL's list and set extension libraries.
  *
  * Upstream: github.com/google/cel-go/ext/{lists,sets}.go
  */

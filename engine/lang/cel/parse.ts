@@ -1,15 +1,14 @@
 /**
- * Reads an expression in CEL into a tree. What is wrong is said in the words of upstream's parser, which tells what it had expected and goes
- * on where one word too many stood in the way.
+ * The CEL parser. Its error messages, and its recovery from one extraneous token, match upstream's ANTLR parser.
  *
  * Upstream: github.com/google/cel-go/parser/{parser,macro}.go
- * Left out: of several mistakes in the order of words, all behind the first that is more than one word too many.
+ * Left out: syntax errors after the first one that needs more than single-token recovery.
  */
 import { bytesValue, type Mistake, stringValue, type Token, wordsOf } from './tokens.ts'
 import { bytesOf, uintOf, type Value } from './values.ts'
 
 interface Placed {
-  /** An offset into the text: where something is wrong with it, if it is. */
+  /** The source offset at which errors are reported. */
   readonly at: number
 }
 
@@ -32,7 +31,7 @@ export interface Call extends Placed {
   readonly args: readonly Node[]
 }
 
-/** Goes through a list or a map: `list.all(x, x > 1)`. */
+/** A comprehension: `list.all(x, x > 1)`. */
 export interface Walk extends Placed {
   readonly is: 'walk'
   readonly name: string
@@ -52,7 +51,6 @@ export type Node =
   | Call
   | Walk
 
-/** An expression under way. */
 interface Reading {
   readonly text: string
   readonly tokens: readonly Token[]
@@ -60,7 +58,7 @@ interface Reading {
   next: number
 }
 
-/** Thrown inside this file only: nothing can be made of the rest. */
+/** Aborts parsing. Never escapes this file. */
 const LOST = { lost: true }
 
 const peek = ({ tokens, next }: Reading, ahead = 0): Token => tokens[Math.min(next + ahead, tokens.length - 1)]!
@@ -87,7 +85,7 @@ function lose(reading: Reading, text: string, at?: number): never {
 
 const listed = (marks: readonly string[]): string => (marks.length === 1 ? marks[0]! : `{${marks.join(', ')}}`)
 
-/** One of these must come: one word too many is passed over, and one that is missing before the end is thought of. */
+/** Consumes one of `marks`. Recovers by skipping one extraneous token or by inserting a missing one. */
 function expectMark(reading: Reading, ...marks: readonly string[]): Token {
   const found = takeMark(reading, ...marks)
   if (found) return found
@@ -117,8 +115,6 @@ function expectBeginning(reading: Reading): void {
   complain(reading, `Syntax error: extraneous input '${token.text}' expecting ${BEGINNINGS}`)
   reading.next++
 }
-
-// ---- operators ----
 
 const call = (name: string, at: number, args: readonly Node[], target?: Node): Call => ({
   is: 'call',
@@ -169,8 +165,6 @@ function unary(reading: Reading): Node {
   return count % 2 === 0 ? operand : call(`${mark.text}_`, mark.at, [operand])
 }
 
-// ---- what is behind a value: fields, items, calls ----
-
 function member(reading: Reading): Node {
   return behind(reading, primary(reading))
 }
@@ -209,9 +203,7 @@ function args(reading: Reading): readonly Node[] {
   return found
 }
 
-// ---- macros ----
-
-/** How many names and how many steps. */
+/** The forms of each macro, as [variables, expressions]. */
 const WALKS: Readonly<Record<string, readonly (readonly [number, number])[]>> = {
   all: [
     [1, 1],
@@ -254,7 +246,7 @@ function simpleName(reading: Reading, node: Node): string {
   return ''
 }
 
-/** Some calls are more than calls: they give a name to what they go through. */
+/** Expands a macro call; other calls are returned unchanged. */
 function expanded(reading: Reading, made: Call): Node {
   const { name, target, args: given, at } = made
   if (!target) return name === 'has' && given.length === 1 ? has(reading, given[0]!, at) : made
@@ -269,8 +261,6 @@ function has(reading: Reading, node: Node, at: number): Node {
   complain(reading, 'invalid argument to has() macro', node.at)
   return node
 }
-
-// ---- values ----
 
 const RESERVED =
   /^(?:as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/
@@ -307,7 +297,7 @@ function bracketed(reading: Reading, { text, at }: Token): Node {
   return inside
 }
 
-/** How far a name with dots goes that a brace follows: `Object.spec{`. */
+/** The number of tokens in a qualified type name before a brace (`Object.spec{`); -1 if there is none. */
 function typeLength(reading: Reading): number {
   let length = 0
   while (isMark(peek(reading, length), '.') && peek(reading, length + 1).is === 'name') length += 2
@@ -367,8 +357,6 @@ function map(reading: Reading, at: number): Node {
   return { is: 'map', entries, at }
 }
 
-// ---- the whole ----
-
 function whole(reading: Reading): Node {
   const node = expression(reading)
   const { is, text } = peek(reading)
@@ -377,7 +365,7 @@ function whole(reading: Reading): Node {
   return node
 }
 
-/** The tree, or all that is wrong with the text. */
+/** Returns the syntax tree, or the errors. */
 export function parse(text: string): Node | readonly Mistake[] {
   const { tokens, mistakes } = wordsOf(text)
   const reading: Reading = { text, tokens, mistakes: [...mistakes], next: 0 }

@@ -1,8 +1,9 @@
 /**
- * Asks an expression. Whoever gets a mistake passes it on; only `&&` and `||` do without an answer that would change nothing.
+ * The CEL interpreter. Errors are values that propagate, except where `&&`, `||`, `all` or `exists` has a result
+ * regardless of them.
  *
  * Upstream: github.com/google/cel-go/interpreter
- * Left out: what it costs.
+ * Left out: runtime cost tracking.
  */
 import { ownName } from './check.ts'
 import { type Functions, perform } from './functions.ts'
@@ -25,8 +26,6 @@ export interface Asking {
   readonly names: Readonly<Record<string, Value>>
   readonly functions: Functions
 }
-
-// ---- fields ----
 
 const insideOf = (value: Value): Value | undefined => (value as Special).is as Value | undefined
 
@@ -56,9 +55,7 @@ function has(of: Value, name: string): Value {
   return fieldOf(inner, name) !== undefined
 }
 
-// ---- calls ----
-
-/** One answer that settles it is enough, on whichever side it is. */
+/** `&&` and `||` are commutative: a decisive value on either side wins over an error. */
 function either(settles: boolean, [left, right]: readonly Node[], asking: Asking): Value {
   const first = answer(left!, asking)
   if (first === settles) return settles
@@ -89,8 +86,6 @@ function called(call: Call, asking: Asking): Value {
   return perform(asking.functions.get(whole ?? call.name) ?? [], target.length > 0, args)
 }
 
-// ---- lists, maps, objects ----
-
 function listed({ items, optional }: Extract<Node, { is: 'list' }>, asking: Asking): Value {
   const values = items.flatMap((node, index): readonly (Value | undefined)[] => {
     const value = answer(node, asking)
@@ -110,10 +105,8 @@ function mapped(entries: readonly (readonly [key: Value, value: Value, mayMiss: 
   return map
 }
 
-/** It knows by which name it was made. */
+/** An object keeps the name of its type. */
 const objectOf = (type: string, fields: Value): Value => (isFailed(fields) ? fields : { type, is: fields })
-
-// ---- walks ----
 
 interface Step {
   readonly key: Value
@@ -127,7 +120,7 @@ function stepsOf(range: Value): readonly Step[] | undefined {
 
 type Ask = (step: Step, which?: number) => Value
 
-/** Goes on until an answer settles it; a mistake counts only if none does. */
+/** Stops at the first decisive result. An error counts only if there is none. */
 function search(steps: readonly Step[], ask: Ask, settles: boolean): Value {
   let wrong: Value | undefined
   for (const step of steps) {
@@ -138,7 +131,7 @@ function search(steps: readonly Step[], ask: Ask, settles: boolean): Value {
   return wrong ?? !settles
 }
 
-/** The first mistake, or what is made of the answers. */
+/** Returns the first error, or else `make(values)`. */
 const sound = <Given extends Value>(values: readonly Given[], make: (values: readonly Given[]) => Value): Value =>
   values.find(isFailed) ?? make(values)
 
@@ -147,7 +140,7 @@ const chosen = (steps: readonly Step[], ask: Ask, make: (steps: readonly Step[])
   return sound(answers, () => make(steps.filter((_step, index) => answers[index] === true)))
 }
 
-/** With two steps the first one chooses. */
+/** With two expressions, the first is a filter. */
 const changed = (walk: Walk, steps: readonly Step[], ask: Ask, make: (step: Step, value: Value) => Value): Value => {
   const all = (some: readonly Step[]) =>
     sound(
@@ -210,8 +203,6 @@ function walked(walk: Walk, asking: Asking): Value {
   return WALKS[walk.name]!(steps, ask, walk, range)
 }
 
-// ---- the whole ----
-
 export function answer(node: Node, asking: Asking): Value {
   switch (node.is) {
     case 'literal':
@@ -238,7 +229,7 @@ export function answer(node: Node, asking: Asking): Value {
   }
 }
 
-/** The name of a type as expressions write it. */
+/** The value of `type(value)`. */
 export const typeNamed = (value: Value): Value =>
   typeValue(
     { null: 'null_type', timestamp: 'google.protobuf.Timestamp', duration: 'google.protobuf.Duration' }[

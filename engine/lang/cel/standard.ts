@@ -1,5 +1,5 @@
 /**
- * What every expression can do: operators, and functions that turn values of one type into those of another.
+ * CEL's standard library: operators, optionals, type conversions and time functions.
  *
  * Upstream: github.com/google/cel-go/common/stdlib, common/types
  */
@@ -27,8 +27,6 @@ import {
 type Amount = bigint | number
 
 const amountOf = ({ is }: Special): bigint => is as bigint
-
-// ---- arithmetic ----
 
 const LIMIT = 2n ** 63n
 
@@ -75,8 +73,6 @@ const ARITHMETIC: Table = {
   '_-_(duration, duration): duration': (one: Special, other: Special) => spanOf(amountOf(one) - amountOf(other)),
 }
 
-// ---- comparisons ----
-
 type Ordered = string | Amount | boolean | readonly number[]
 
 function orderedForm(value: Value): Ordered {
@@ -85,7 +81,7 @@ function orderedForm(value: Value): Ordered {
   return plain
 }
 
-/** Texts are compared as their bytes, which is the order of their letters. */
+/** Strings are compared as UTF-8, which is code point order. */
 function compare(first: Value, second: Value): number {
   const [one, other] = [orderedForm(first), orderedForm(second)]
   if (typeof one === 'string' && typeof other === 'string') return compareLists(utf8Bytes(one), utf8Bytes(other))
@@ -146,8 +142,6 @@ const GENERAL: Table = {
   'dyn(A): dyn': (value: Value) => value,
 }
 
-// ---- optionals ----
-
 const ZEROS: readonly unknown[] = [null, false, 0n, 0, '']
 
 const isZero = (value: Value): boolean =>
@@ -165,14 +159,11 @@ const OPTIONALS: Table = {
   'optional_type(A).orValue(A): A': ({ is }: Special, other: Value) => (is === undefined ? other : (is as Value)),
 }
 
-// ---- from one type to another ----
-
 const MILLION = 1_000_000n
 
-/** Nanoseconds that a text says beyond milliseconds. */
+/** The nanoseconds of a timestamp below millisecond precision. */
 const finer = (text: string): bigint => BigInt((/\.\d{3}(\d{1,6})/.exec(text)?.[1] ?? '').padEnd(6, '0') || 0)
 
-/** A text that says no value of that type. */
 const unlike = (type: string): Value => failed(`type conversion error from 'string' to '${type}'`)
 
 function readTime(text: string): Value {
@@ -190,7 +181,7 @@ const fraction = (nanos: bigint): string =>
 
 const BILLION = 1_000_000_000n
 
-/** Seconds since 1970, rounded down. */
+/** Unix seconds, rounded down. */
 const secondsOf = ({ is }: Special): bigint => ((is as bigint) - modulo(is as bigint, BILLION)) / BILLION
 
 const modulo = (value: bigint, by: bigint): bigint => ((value % by) + by) % by
@@ -198,7 +189,7 @@ const modulo = (value: bigint, by: bigint): bigint => ((value % by) + by) % by
 const timeText = (time: Special): string =>
   unixTimestamp(Number(secondsOf(time)) * 1000).replace('Z', `${fraction(modulo(amountOf(time), BILLION))}Z`)
 
-/** `1.5s`: always in seconds. */
+/** Always in seconds: `1.5s`. */
 function spanText({ is }: Special): string {
   const nanos = is as bigint
   const size = nanos < 0n ? -nanos : nanos
@@ -259,11 +250,9 @@ const CONVERSIONS: Table = {
   'duration(int): duration': spanOf,
 }
 
-/** What a text says in another type. */
+/** Parses a timestamp or a duration. */
 export const valueFrom = (type: 'timestamp' | 'duration', text: string): Value =>
   type === 'timestamp' ? readTime(text) : readSpan(text)
-
-// ---- parts of times ----
 
 /** The local time in seconds, in a named zone or at an offset such as `+02:00`. Undefined if the zone is unknown. */
 function shifted(time: Special, zone = 'UTC'): bigint | undefined {

@@ -1,5 +1,5 @@
 /**
- * What expressions can do with texts.
+ * CEL's string functions and `format`.
  *
  * Upstream: github.com/google/cel-go/ext/{strings,formatting}.go
  */
@@ -10,12 +10,11 @@ import { withPattern } from './patterns.ts'
 import { STANDARD } from './standard.ts'
 import { bytesIn, failed, isFailed, isList, isMap, kindOf, type Special, type Value } from './values.ts'
 
-/** Letters, however many units one takes. */
 const lettersOf = (text: string): readonly string[] => [...text]
 
 const length = (text: string): bigint => BigInt(lettersOf(text).length)
 
-/** A place in the text counted in letters; -1 stays. */
+/** Converts a UTF-16 index to a code point index; keeps -1. */
 const inLetters = (text: string, unit: number): bigint => (unit < 0 ? -1n : length(text.slice(0, unit)))
 
 function part(text: string, from: bigint, to = length(text)): Value {
@@ -25,7 +24,7 @@ function part(text: string, from: bigint, to = length(text)): Value {
   return lettersOf(text).slice(Number(from), Number(to)).join('')
 }
 
-/** The parts between separators; all of them below zero. The last has what is left. */
+/** Like Go's `strings.SplitN`: a negative limit returns all parts, and the last part holds the remainder. */
 function split(text: string, separator: string, limit = -1n): readonly string[] {
   if (limit === 0n) return []
   const parts = separator === '' ? lettersOf(text) : text.split(separator)
@@ -54,9 +53,7 @@ function letterAt(text: string, index: bigint): Value {
   return lettersOf(text)[Number(index)] ?? ''
 }
 
-// ---- format ----
-
-/** Inside lists and maps texts have quotes, and fractions six digits. */
+/** Inside lists and maps, strings are quoted and doubles have six decimals. */
 function writtenInside(value: Value): string {
   if (typeof value === 'string') return goQuote(value)
   return typeof value === 'number' ? value.toFixed(6) : written(value)
@@ -64,7 +61,7 @@ function writtenInside(value: Value): string {
 
 const pairText = ([key, value]: readonly [Value, Value]): string => `${writtenInside(key)}:${writtenInside(value)}`
 
-/** As `%s` writes a value. */
+/** Formats a value for `%s`. */
 function written(value: Value): string {
   if (value === null) return 'null'
   if (typeof value === 'string') return value

@@ -1,12 +1,12 @@
 /**
- * The words of an expression in CEL, the language of rules and policies. What is no word is told, and reading goes on behind it.
+ * The CEL lexer. It reports unrecognized input and continues after it.
  *
  * Upstream: github.com/google/cel-go/parser/gen/CEL.g4
- * Left out: names between backticks.
+ * Left out: backtick-quoted identifiers.
  */
 import { utf8Bytes } from '../../std/base64.ts'
 
-/** Something wrong, and where: an offset into the text. */
+/** An error with its source offset. */
 export interface Mistake {
   readonly at: number
   readonly text: string
@@ -14,7 +14,7 @@ export interface Mistake {
 
 export interface Token {
   readonly is: 'name' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'mark' | 'end'
-  /** As it stands there. */
+  /** The source text. */
   readonly text: string
   readonly at: number
 }
@@ -45,7 +45,7 @@ const PATTERNS: readonly (readonly [Token['is'] | 'blank', string])[] = [
 
 const WORD = new RegExp(PATTERNS.map(([, pattern]) => `(${pattern})`).join('|'), 'uy')
 
-/** What cannot begin a word is skipped, with the letter that showed it. */
+/** Unrecognized input, including the character that made it invalid. */
 const NO_WORD = /['"](?:\\[^\n]?|[^\\\n])*|[=&|][\s\S]?|[\s\S]/uy
 
 function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
@@ -58,7 +58,7 @@ export interface Words {
   readonly mistakes: readonly Mistake[]
 }
 
-/** A text that ends nowhere is told up to what is wrong in it. */
+/** An unterminated string is reported up to its first invalid escape. */
 const upToMistake = (text: string): string => /^['"][\s\S]*?\\[^abfnrtv"'\\?xXuU0-3]/.exec(text)?.[0] ?? text
 
 export function wordsOf(text: string): Words {
@@ -75,8 +75,6 @@ export function wordsOf(text: string): Words {
   }
   return { tokens: [...tokens, { is: 'end', text: '<EOF>', at: text.length }], mistakes }
 }
-
-// ---- texts ----
 
 const LETTERS: Readonly<Record<string, string>> = {
   a: '\x07',

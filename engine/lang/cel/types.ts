@@ -1,6 +1,5 @@
 /**
- * Types of expressions: what a value may be, as far as that is known before anybody asks. A letter alone stands for any type, the same one
- * wherever it comes again in a signature.
+ * CEL's static types. A single-letter name in a signature is a type parameter.
  *
  * Upstream: github.com/google/cel-go/common/types/types.go, checker/{types,format}.go
  */
@@ -8,20 +7,20 @@ import { rememberedByText } from '../../std/remembered.ts'
 
 export interface Type {
   readonly name: string
-  /** What is in a list, a map or an optional. */
+  /** The type arguments of a list, map or optional. */
   readonly of?: readonly Type[]
-  /** Objects know their fields; undefined for one that there is not. */
+  /** For object types, the type of a field; undefined if there is no such field. */
   readonly field?: (name: string) => Type | undefined
 }
 
-/** The parts between commas that stand in no bracket. */
+/** Splits at top-level commas. */
 export function partsOf(list: string): readonly string[] {
   const depthAt = (at: number) => list.slice(0, at).split('(').length - list.slice(0, at).split(')').length
   const commas = [...list.matchAll(/, /g)].map(({ index }) => index).filter((at) => depthAt(at) === 0)
   return list === '' ? [] : [-2, ...commas].map((at, index) => list.slice(at + 2, commas[index]))
 }
 
-/** `map(string, A)` as a type. */
+/** Parses a type such as `map(string, A)`. */
 export const typeOf: (text: string) => Type = rememberedByText((text): Type => {
   const [, name = text, inside] = /^([^(]+)\((.*)\)$/.exec(text) ?? []
   return inside === undefined ? { name } : { name, of: partsOf(inside).map(typeOf) }
@@ -33,14 +32,13 @@ export const STRING = typeOf('string')
 export const INT = typeOf('int')
 export const NULL = typeOf('null')
 
-/** What went wrong once is not told again: it fits everywhere. */
+/** The error type is assignable to everything, so one error does not cause more. */
 export const WRONG: Type = { name: '!error!' }
 
 export const listOf = (item: Type): Type => ({ name: 'list', of: [item] })
 export const mapOf = (key: Type, value: Type): Type => ({ name: 'map', of: [key, value] })
 export const optionalOf = (inner: Type): Type => ({ name: 'optional_type', of: [inner] })
 
-/** An object by its fields. */
 export const objectType = (name: string, fields: Readonly<Record<string, Type>>): Type => ({
   name,
   field: (field) => (Object.hasOwn(fields, field) ? fields[field] : undefined),
@@ -50,7 +48,7 @@ export const isAny = ({ name }: Type): boolean => name === 'dyn' || name === '!e
 
 const isLetter = ({ name }: Type): boolean => name.length === 1
 
-/** What each letter of a signature stands for. */
+/** The bindings of type parameters. */
 export type Letters = Map<string, Type>
 
 const NULLABLE: readonly string[] = ['timestamp', 'duration', 'optional_type', 'null']
@@ -66,7 +64,6 @@ function fitsLetter(given: Type, { name }: Type, letters: Letters): boolean {
   return true
 }
 
-/** Whether a value of a type can stand where another is wanted. */
 export function fits(given: Type, wanted: Type, letters: Letters): boolean {
   if (isLetter(wanted)) return fitsLetter(given, wanted, letters)
   if (isAny(given) || isAny(wanted)) return true
@@ -76,13 +73,13 @@ export function fits(given: Type, wanted: Type, letters: Letters): boolean {
   return (wanted.of ?? []).every((inner, index) => fits(given.of![index]!, inner, letters))
 }
 
-/** The type with what its letters stand for. */
+/** Replaces type parameters with their bindings. */
 export function settled(type: Type, letters: Letters): Type {
   if (isLetter(type)) return letters.get(type.name) ?? DYN
   return type.of ? { ...type, of: type.of.map((inner) => settled(inner, letters)) } : type
 }
 
-/** As upstream writes it. */
+/** Formats a type as upstream does. */
 export const typeText = ({ name, of }: Type): string => (of ? `${name}(${of.map(typeText).join(', ')})` : name)
 
 export const sameType = (one: Type, other: Type): boolean => one === other || typeText(one) === typeText(other)

@@ -1,19 +1,18 @@
 /**
- * Values of expressions: whole numbers are big ones, others are plain ones; maps are maps, whatever their keys; and what has a type of its own says
- * so. A mistake is a value, too: whoever gets it passes it on, unless another answer makes it unimportant.
+ * CEL's runtime values: int is a bigint, double a number, and map a Map; other types are tagged. Errors are values too.
  *
  * Upstream: github.com/google/cel-go/common/types
  */
 import { utf8Bytes } from '../../std/base64.ts'
 import { isGoInteger } from '../../std/go-value.ts'
 
-/** Whatever has a type of its own: what is in it is known to its functions. */
+/** A tagged value. Only the functions of its type interpret `is`. */
 export interface Special {
   readonly type: string
   readonly is: unknown
 }
 
-/** Its fields are worked out when somebody asks for them. */
+/** An object whose fields are computed on access. */
 export interface Lazy {
   readonly lazily: (name: string) => Value | undefined
 }
@@ -50,13 +49,13 @@ export const bytesOf = (bytes: readonly number[]): Special => ({ type: 'bytes', 
 export const optionalValue = (value: Value | undefined): Special => ({ type: 'optional_type', is: value })
 export const typeValue = (name: string): Special => ({ type: 'type', is: name })
 
-/** Nanoseconds since 1970, or long. */
+/** Timestamps are nanoseconds since 1970; durations are nanoseconds. */
 export const timeOf = (nanos: bigint): Special => ({ type: 'timestamp', is: nanos })
 export const spanOf = (nanos: bigint): Special => ({ type: 'duration', is: nanos })
 
 export const isOptional = (value: unknown): value is Special => isSpecial(value) && value.type === 'optional_type'
 
-/** The name of the type that a value has. */
+/** The name of a value's runtime type. */
 export function kindOf(value: Value): string {
   if (value === null) return 'null'
   if (typeof value === 'boolean') return 'bool'
@@ -69,7 +68,7 @@ export function kindOf(value: Value): string {
 
 const isNumber = (value: unknown): value is number | bigint => typeof value === 'number' || typeof value === 'bigint'
 
-/** Numbers are compared whatever their type is. */
+/** Unwraps a uint, because numbers compare across types. */
 export const plainNumber = (value: Value): Value =>
   isSpecial(value) && value.type === 'uint' ? (value.is as bigint) : value
 
@@ -83,7 +82,7 @@ function sameInside(one: unknown, other: unknown): boolean {
   return same(one as Value, other as Value)
 }
 
-/** What is of different types is different. */
+/** Values of different types are unequal, except for numbers. */
 export function same(first: Value, second: Value): boolean {
   const [one, other] = [plainNumber(first), plainNumber(second)]
   // biome-ignore lint/suspicious/noDoubleEquals: a whole number equals another number of the same size
@@ -94,7 +93,7 @@ export function same(first: Value, second: Value): boolean {
   return one === other
 }
 
-/** JSON as a value: whole numbers are of another type than others, whatever JSON makes of them. */
+/** Converts JSON to a CEL value. Integers become int, other numbers double. */
 export function valueOfJson(json: unknown): Value {
   if (json === undefined) return null
   if (typeof json === 'number') return isGoInteger(json) ? BigInt(json) : json
@@ -105,7 +104,7 @@ export function valueOfJson(json: unknown): Value {
   )
 }
 
-/** And back. */
+/** Converts a CEL value to JSON. */
 export function jsonOfValue(value: Value): unknown {
   if (typeof value === 'bigint') return Number(value)
   if (isList(value)) return value.map(jsonOfValue)
@@ -113,6 +112,6 @@ export function jsonOfValue(value: Value): unknown {
   return isSpecial(value) ? jsonOfValue(value.is as Value) : value
 }
 
-/** As bytes, for lengths and comparisons. */
+/** The bytes of a string or bytes value. */
 export const bytesIn = (value: Value): readonly number[] =>
   typeof value === 'string' ? utf8Bytes(value) : ((value as Special).is as readonly number[])

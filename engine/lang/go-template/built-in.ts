@@ -1,7 +1,8 @@
 /**
- * The functions that every template knows.
+ * The built-in functions of Go templates.
  *
- * Upstream: text/template/funcs.go. Left out: `call`.
+ * Upstream: text/template/funcs.go
+ * Left out: `call`.
  */
 import { byteLength } from '../../std/byte-length.ts'
 import { type Functions, functions } from './call.ts'
@@ -61,8 +62,6 @@ function sliceOf(value: Value, ...bounds: readonly Value[]): Value {
   return from > to ? fail(`invalid slice index: ${from} > ${to}`) : value.slice(from, to)
 }
 
-// ---- comparing ---------------------------------------------------------------------------------
-
 type Sort = 'none' | 'string' | 'bool' | 'int' | 'float' | 'other'
 
 function sortOf(value: Value): Sort {
@@ -107,7 +106,7 @@ const SCRIPT: Readonly<Record<string, string>> = {
 }
 
 export const BUILT_IN: Functions = functions({
-  // These two are told apart from others where they are called: they look at no more than they must.
+  // Placeholders: the executor handles `and` and `or` itself, because they short-circuit.
   'and(any, ...any) any': () => undefined,
   'or(any, ...any) any': () => undefined,
   'not(any) bool': (value: Value) => !isTrue(value),

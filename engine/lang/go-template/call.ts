@@ -1,6 +1,6 @@
 /**
- * Functions of templates: a table from `trunc(int, string) string` to what it does. What is passed is checked against these words, and Go's
- * complaints follow from them.
+ * Template functions are declared in tables that map a signature, such as `trunc(int, string) string`, to an
+ * implementation. Arguments are checked against the signature, which yields Go's error messages.
  *
  * Upstream: text/template/exec.go (evalCall, validateType), text/template/funcs.go
  */
@@ -11,9 +11,9 @@ export type Kind = 'any' | 'string' | 'int' | 'int64' | 'float64' | 'bool' | 'ma
 export interface GoFunction {
   readonly name: string
   readonly takes: readonly Kind[]
-  /** Any number more of this kind. */
+  /** The kind of the variadic parameter. */
   readonly rest?: Kind
-  /** What it is given has these kinds: numbers come as plain numbers. */
+  /** Receives integers as plain numbers. */
   readonly run: (...args: readonly never[]) => unknown
   readonly gives: Kind
 }
@@ -68,7 +68,7 @@ const FITS: Readonly<Record<Kind, (value: Value) => boolean>> = {
 
 export const fits = (value: Value, kind: Kind): boolean => FITS[kind](value)
 
-/** What a function works with: plain numbers instead of Go's kinds of them, except where it asks for anything. */
+/** Converts an argument for the implementation. Integers become plain numbers, unless the parameter is `any`. */
 export function passed(value: Value, kind: Kind): Value {
   if (kind === 'map') return value ?? NIL_MAP
   return kind === 'int' || kind === 'int64' ? Number(value) : value
@@ -77,7 +77,7 @@ export function passed(value: Value, kind: Kind): Value {
 /** What a function receives for a nil map: it can be read, but not written. */
 export const NIL_MAP: ValueMap = Object.freeze({})
 
-/** What it gives back, as a value of the kind that it says. */
+/** Converts an implementation's result to the declared kind. */
 export function given(result: unknown, kind: Kind): Value {
   if (kind === 'int') return int(result as number)
   if (kind === 'int64') return BigInt.asIntN(64, BigInt(result as number | bigint))

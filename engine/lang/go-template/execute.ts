@@ -1,7 +1,8 @@
 /**
- * Running a template over its data. What is looked at last is remembered all the while, because Go's faults name it.
+ * Executes a parsed template. Tracks the current node, because Go's errors name it.
  *
- * Upstream: text/template/exec.go. Left out: methods of values that have no name for them here, channels.
+ * Upstream: text/template/exec.go
+ * Left out: channels, and methods other than those declared in `METHODS`.
  */
 import { byteLength } from '../../std/byte-length.ts'
 import { goQuote } from '../../std/go-text.ts'
@@ -38,18 +39,18 @@ import {
   type ValueMap,
 } from './values.ts'
 
-/** Templates that know one another. */
+/** Associated templates, which can invoke each other. */
 export interface TemplateSet {
   readonly definitions: Map<string, Definition>
   readonly functions: Functions
-  /** What a key means that is not there: no value, nothing, or a fault. */
+  /** Go's `missingkey` option. */
   readonly missingKey: 'invalid' | 'zero' | 'error'
 }
 
 const isEmpty = ({ nodes }: Definition): boolean =>
   nodes.every((node) => node.is === 'text' && /^[ \t\r\n]*$/.test(node.text))
 
-/** Adds what stands in one more text: the text itself, and what it defines. An empty one replaces nothing. */
+/** Parses a text and adds its templates to the set. An empty template does not replace an existing one. */
 export function addTemplate(set: TemplateSet, name: string, text: string): void {
   addDefinitions(set, parseFor(set, name, text))
 }
@@ -66,7 +67,7 @@ export function parseFor({ functions }: TemplateSet, name: string, text: string)
   return fail(parsed.fault.startsWith('template: ') ? parsed.fault : `template: ${name}:1: ${parsed.fault}`)
 }
 
-/** A value, and whether it was taken out of a map or list, where Go knows it as `interface {}` only. */
+/** `isBoxed` marks a value taken from a map or list, whose static Go type is `interface {}`. */
 interface Held {
   readonly value: Value
   readonly isBoxed: boolean
@@ -74,7 +75,7 @@ interface Held {
 
 type Looked = Operand | Call | Pipeline | Use
 
-/** What was printed, also when it ends in a fault. */
+/** The output so far, which is kept if execution fails. */
 export interface Printed {
   out: string
 }
@@ -110,7 +111,7 @@ function refuse({ definition, looksAt }: Run, message: string, cause?: Parameter
   return fail(`template: ${where}: ${message}`, cause)
 }
 
-/** Runs one template of a set; throws a `Fault` when the data does not suit it. */
+/** Runs one template of a set. Throws a `Fault` on an execution error. */
 export function execute(set: TemplateSet, name: string, data: Value, into: Printed = { out: '' }): string {
   const definition = set.definitions.get(name)
   if (!definition) return fail(`template: no template ${goQuote(name)} associated with template "gotpl"`)
@@ -131,7 +132,7 @@ export function executeDefinition(
   return ending.fault.startsWith('template: ') ? fail(ending.fault, ending.cause) : refuse(run, ending.fault)
 }
 
-/** How a list of nodes came to its end: `break` and `continue` stop it early. */
+/** The control flow result of a node list. */
 type Ending = 'done' | 'break' | 'continue'
 
 function runNodes(run: Run, dot: Held, nodes: readonly Node[]): Ending {
@@ -233,9 +234,7 @@ function runTemplate(run: Run, dot: Held, node: Use): Ending {
   )
 }
 
-// ---- pipelines ---------------------------------------------------------------------------------
-
-/** What comes before, in a pipeline: the last argument. */
+/** The previous result in a pipeline, which is passed as the last argument. */
 type Final = readonly [] | readonly [Held]
 
 function evaluatePipeline(run: Run, dot: Held, pipeline: Pipeline): Value {
@@ -284,8 +283,6 @@ function evaluate(run: Run, dot: Held, operand: Operand): Held {
   }
 }
 
-// ---- fields ------------------------------------------------------------------------------------
-
 interface Given {
   readonly node: Operand | Call
   readonly operands: readonly Operand[]
@@ -325,8 +322,6 @@ function fieldOf(run: Run, dot: Held, { value, isBoxed }: Held, name: string, as
   return hasStringValues(value) ? { value: '', isBoxed: false } : { value: null, isBoxed: true }
 }
 
-// ---- functions ---------------------------------------------------------------------------------
-
 function checkCount(run: Run, { name, takes, rest }: GoFunction, { operands, final }: Given): void {
   const count = operands.length + final.length
   if (rest && count < takes.length)
@@ -349,7 +344,7 @@ function callFunction(run: Run, dot: Held, called: GoFunction, asked: Given): He
   return refuse(run, `error calling ${called.name}: ${result.fault}`, result)
 }
 
-/** `and` and `or` look at no more than they must. */
+/** Evaluates `and` and `or` with short-circuiting. */
 function firstThat(run: Run, dot: Held, wanted: boolean, { operands, final }: Given): Held {
   let held: Held = { value: undefined, isBoxed: false }
   for (const operand of operands) {

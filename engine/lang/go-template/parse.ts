@@ -1,5 +1,5 @@
 /**
- * From words to a tree: actions, conditions, ranges, named templates.
+ * The Go template parser: builds a tree of actions, conditionals, ranges and named templates.
  *
  * Upstream: text/template/parse/parse.go
  */
@@ -56,27 +56,26 @@ export type Node =
   | Control
   | Use
 
-/** A template that can be called by its name. */
+/** A named template. */
 export interface Definition {
   readonly name: string
   readonly source: Source
   readonly nodes: readonly Node[]
 }
 
-/** Where reading stands: local to one file. */
 interface Parser {
   readonly source: Source
   readonly pieces: Iterator<Piece, void>
   readonly isFunction: (name: string) => boolean
   readonly definitions: Definition[]
-  /** Names of variables that are known here. */
+  /** The variables in scope. */
   variables: readonly string[]
-  /** How many ranges stand around this place, and how many blocks of any kind. */
+  /** The number of enclosing ranges, and of enclosing blocks of any kind. */
   ranges: number
   depth: number
 }
 
-/** Reads the words of one action. */
+/** A cursor over the tokens of one action. */
 interface Reader {
   readonly parser: Parser
   readonly words: readonly Word[]
@@ -100,7 +99,7 @@ function describeWord(word: Word): string {
 const unexpected = (reader: Reader, word: Word, context: string): never =>
   refuse(reader, word.at, `unexpected ${describeWord(word)} in ${context}`)
 
-/** The templates in a file: the file itself first, then those that it defines. */
+/** Parses a file into its top-level template, followed by those that it defines. */
 export function parseDefinitions(source: Source, isFunction: Parser['isFunction']): readonly Definition[] {
   const parser: Parser = {
     source,
@@ -118,9 +117,9 @@ export function parseDefinitions(source: Source, isFunction: Parser['isFunction'
 
 interface List {
   readonly nodes: readonly Node[]
-  /** The word that ended it, `end` or `else`; none at the end of the file. */
+  /** The terminating `end` or `else` token; absent at the end of the file. */
   readonly ended?: Word
-  /** What follows `else`: `if` or `with` and its condition. */
+  /** The tokens after `else`, as in `else if`. */
   readonly reader?: Reader
 }
 
@@ -171,7 +170,7 @@ function parseAction(reader: Reader, keyword: string): Node | undefined {
   }
 }
 
-/** Up to its `end`; variables that were made inside are forgotten. */
+/** Parses up to the matching `end`, where the block's variables go out of scope. */
 function parseControl(reader: Reader, is: Control['is'], at: number): Node {
   const { parser } = reader
   const { variables } = parser
@@ -206,7 +205,7 @@ function parseName(reader: Reader, context: string): string {
   return word.is === 'text' ? unquoted(word.text) : unexpected(reader, word, context)
 }
 
-/** What belongs to a template of its own: no variable of the one around it is known there. */
+/** Parses the body of a named template, which has its own variable scope. */
 function parseNamed({ parser }: Reader, name: string, context: string): void {
   const { variables, ranges } = parser
   Object.assign(parser, { variables: ['$'], ranges: 0 })
@@ -236,8 +235,6 @@ function parseUse(reader: Reader): Node {
   const pipeline = peek(reader).is === 'end' ? undefined : parsePipeline(reader, 'template clause')
   return { is: 'template', name, pipeline, at }
 }
-
-// ---- pipelines ---------------------------------------------------------------------------------
 
 const isValue = ({ is }: Operand): boolean => is === 'constant' || is === 'number' || is === 'dot' || is === 'nil'
 
@@ -342,7 +339,6 @@ function parseWord(reader: Reader, { text, at }: Word): Operand {
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\u0007', b: '\b', f: '\f', v: '\v' }
 
-/** A text without its quotes. */
 export function unquoted(text: string): string {
   if (text.startsWith('`')) return text.slice(1, -1)
   return text
@@ -353,11 +349,9 @@ export function unquoted(text: string): string {
     })
 }
 
-// ---- as it is told -----------------------------------------------------------------------------
-
 const fieldsText = (names: readonly string[]): string => names.map((name) => `.${name}`).join('')
 
-/** The words of a node, as faults name it. */
+/** Formats a node as error messages quote it. */
 export function textOf(operand: Operand): string {
   switch (operand.is) {
     case 'dot':

@@ -1,6 +1,5 @@
 /**
- * Go's text/template over JSON: what `-o go-template` takes. Conditions, ranges, variables, pipelines and the built-in functions, with
- * Go's own words when a template or its data is wrong.
+ * Go's text/template over JSON objects, for `-o go-template`, with Go's error messages.
  *
  * Upstream: k8s.io/cli-runtime/pkg/printers/template.go
  */
@@ -13,7 +12,6 @@ import { addTemplate, execute, type Printed, type TemplateSet } from './execute.
 import { fail, isFault, orFault } from './fault.ts'
 import { fromTree, isList, isMap, isWhole, type Value } from './values.ts'
 
-/** What is wrong with a template: where it does not parse. */
 export interface TemplateProblem {
   readonly problem: string
 }
@@ -54,7 +52,7 @@ export function parseTemplate(source: string): Template | TemplateProblem {
 
 export interface Executed {
   readonly out: string
-  /** Go's error, when the data did not suit the template. */
+  /** The execution error, if any. */
   readonly problem?: string
 }
 

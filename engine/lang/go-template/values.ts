@@ -1,8 +1,9 @@
 /**
- * Values as a template works with them. Go minds what kind of number it has, and so do templates: a number out of a values file is a
- * float64 and prints as `1e+06`, a count is an int, a sum an int64, and neither is equal to the other kind.
+ * Template values and Go's fmt formatting. Number types matter as in Go: a number from a values file is a float64 and
+ * prints as `1e+06`, a length is an int, and a sum is an int64.
  *
- * Upstream: reflect and fmt, as text/template uses them. Left out: unsigned integers, and bytes.
+ * Upstream: reflect and fmt, as text/template uses them
+ * Left out: unsigned integers and byte slices.
  */
 import { utf8Bytes } from '../../std/base64.ts'
 import { goQuote } from '../../std/go-text.ts'
@@ -10,19 +11,22 @@ import { goFloat } from '../../std/go-value.ts'
 import { sortedKeysOf, type Tree } from '../../std/tree.ts'
 import type { GoFunction } from './call.ts'
 
-/** What functions count with: an object, so that it is told from a float64. */
+/** Go's int, boxed to distinguish it from a float64. */
 export type Int = number & { readonly isInt: true }
 
-/** Number: float64. Bigint: int64. Null: nothing in a map or list. Undefined: no value at all, which prints `<no value>`. */
+/**
+ * A number is a float64, a bigint an int64, and null a nil in a map or list. Undefined is the invalid value, which
+ * prints as `<no value>`.
+ */
 export type Value = undefined | null | boolean | number | bigint | string | Int | readonly Value[] | ValueMap
 
 export interface ValueMap {
   readonly [key: string]: Value
-  /** What can be called on it: `.Files.Get "name"`. */
+  /** Methods, as in `.Files.Get "name"`. */
   readonly [METHODS]?: Readonly<Record<string, GoFunction>>
-  /** Its type in Go, where that is not the usual one. */
+  /** The Go type, if it is not `map[string]interface {}`. */
   readonly [TYPE]?: string
-  /** How it is printed as a whole. */
+  /** The result of the value's `String()` method. */
   readonly [PRINTED]?: string
 }
 
@@ -46,17 +50,17 @@ export const isList = (value: Value): value is readonly Value[] => Array.isArray
 export const isMap = (value: Value): value is ValueMap =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isInt(value)
 
-/** Something with fields and methods of its own, not just any keys. */
+/** Whether the value models a Go struct rather than a map. */
 export const isObject = (value: Value): boolean =>
   isMap(value) && value[TYPE] !== undefined && !/^(map\[|common\.Values|engine\.files)/.test(value[TYPE])
 
-/** A list or map that Go knows as something else than `[]interface {}` and `map[string]interface {}`. */
+/** Tags a list or map with a specific Go type. */
 export const typed = <Typed extends readonly Value[] | ValueMap>(value: Typed, type: string): Typed =>
   Object.assign(value, { [TYPE]: type })
 
 export const isWhole = (value: Value): value is bigint | Int => typeof value === 'bigint' || isInt(value)
 
-/** What stands in a manifest, where whole numbers are int64. */
+/** Converts a JSON value. Integers become int64. */
 export function fromTree(tree: Tree): Value {
   if (typeof tree === 'number') return Number.isInteger(tree) && Math.abs(tree) < 2 ** 63 ? BigInt(tree) : tree
   if (Array.isArray(tree)) return tree.map(fromTree)
@@ -66,7 +70,7 @@ export function fromTree(tree: Tree): Value {
 
 const SAFE = BigInt(Number.MAX_SAFE_INTEGER)
 
-/** The way back, for whoever writes it as YAML or JSON. */
+/** Converts to a JSON value. */
 export function toTree(value: Value): Tree {
   if (value === undefined || value === null) return null
   if (isInt(value)) return Number(value)
@@ -95,7 +99,7 @@ export function goTypeOf(value: Value): string {
   return (value as ValueMap)[TYPE] ?? (isList(value) ? '[]interface {}' : 'map[string]interface {}')
 }
 
-/** From here on a float64 is printed with an exponent. */
+/** The decimal exponent from which a float64 prints in scientific notation. */
 const FLOAT_DIGITS = 6
 
 /** `%v` */
@@ -110,7 +114,7 @@ export function printed(value: Value): string {
   return `map[${entries.join(' ')}]`
 }
 
-/** fmt.Sprint: a blank between two operands of which neither is a string. */
+/** fmt.Sprint: adds a space between two operands if neither is a string. */
 export const sprint = (values: readonly Value[]): string =>
   values
     .map((value, index) => {
@@ -118,8 +122,6 @@ export const sprint = (values: readonly Value[]): string =>
       return (apart ? ' ' : '') + printed(value)
     })
     .join('')
-
-// ---- printf ------------------------------------------------------------------------------------
 
 interface Style {
   readonly flags: string
@@ -177,7 +179,7 @@ function formatted(verb: string, value: Value, style: Style): string {
   return text ?? (value == null ? `%!${verb}(<nil>)` : `%!${verb}(${goTypeOf(value)}=${printed(value)})`)
 }
 
-/** A verb is for each item of a list and of a map, and for its keys. */
+/** Applies a verb to each element of a list, or each key and value of a map. */
 function inside(verb: string, value: readonly Value[] | ValueMap, style: Style): string {
   if (isList(value))
     return `[${value.map((item) => (item == null ? '<nil>' : padded(formatted(verb, item, style), style))).join(' ')}]`

@@ -1,8 +1,9 @@
 /**
- * The letters of a template cut into text and actions, and each action into words. A dash inside of the braces takes the blanks beside
- * them away.
+ * The Go template lexer: splits a template into text and actions, and each action into tokens. The trim markers `{{-`
+ * and `-}}` remove adjacent whitespace.
  *
- * Upstream: text/template/parse/lex.go. Left out: custom delimiters, complex numbers.
+ * Upstream: text/template/parse/lex.go
+ * Left out: custom delimiters and complex numbers.
  */
 import { goQuote } from '../../std/go-text.ts'
 import { fail } from './fault.ts'
@@ -11,16 +12,15 @@ export interface Word {
   readonly is: 'name' | 'field' | 'variable' | 'text' | 'number' | 'symbol' | 'end'
   readonly text: string
   readonly at: number
-  /** Whether a blank stands before it, which separates arguments. */
+  /** Whether whitespace precedes the token, which separates arguments. */
   readonly apart: boolean
 }
 
-/** Text, or the words of an action. */
+/** Literal text, or the tokens of an action. */
 export type Piece =
   | { readonly is: 'text'; readonly text: string; readonly at: number }
   | { readonly is: 'action'; readonly words: readonly Word[]; readonly at: number }
 
-/** A template's name and letters. */
 export interface Source {
   readonly name: string
   readonly text: string
@@ -37,7 +37,7 @@ const WORD =
 const KINDS = ['', 'field', 'variable', 'name', 'text', 'number', 'symbol'] as const
 
 const BLANKS = /[ \t\r\n]*/y
-/** Without the one that belongs to a dash at the end. */
+/** Excludes the space that belongs to a closing trim marker. */
 const BLANKS_WITHIN = /(?:[ \t\r\n](?!-\}\}))*/y
 const END = /(?:[ \t\r\n]-)?\}\}/y
 
@@ -50,7 +50,7 @@ const matchAt = (pattern: RegExp, text: string, at: number): string | undefined 
 const unicodeOf = (letter: string): string =>
   `U+${letter.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')} '${letter}'`
 
-/** What is wrong inside of an action, and where that began if it was not on the same line. */
+/** Reports an error in an action, with the action's start line if that differs. */
 function actionFault(source: Source, from: number, at: number, message: string): never {
   const [began, line] = [lineAt(source.text, from), lineAt(source.text, at)]
   const where = message.endsWith(' action') ? 'started' : 'in action started'
@@ -64,7 +64,7 @@ const UNCLOSED: Readonly<Record<string, string>> = {
   ':': 'expected :=',
 }
 
-/** What may follow a word without a blank. */
+/** The characters that can end a token. */
 const APART = /[\s,|:=()]|$/y
 
 function readWord(source: Source, from: number, at: number, apart: boolean): Word {
@@ -86,7 +86,7 @@ function readWord(source: Source, from: number, at: number, apart: boolean): Wor
 
 interface Action {
   readonly words: readonly Word[]
-  /** Behind the braces, and behind the blanks that they take. */
+  /** The offset after the closing braces and any trimmed whitespace. */
   readonly end: number
 }
 
@@ -111,7 +111,7 @@ function readAction(source: Source, from: number): Action {
     if (depth < 0) return actionFault(source, from, at, 'unexpected right paren')
     words.push(word)
     at += word.text.length
-    // Nothing can be made of it, and the parser says so.
+    // The parser reports this as an error.
     if (word.text === '}') return { words, end: at }
   }
 }
@@ -134,7 +134,7 @@ function withoutTrailingSpace(text: string): string {
   return text.slice(0, end)
 }
 
-/** One piece after another: what is wrong further down is found later. */
+/** Lexes lazily, so errors are reported in source order. */
 export function* cut(source: Source): Generator<Piece, void> {
   const { text } = source
   for (let at = 0; at < text.length; ) {

@@ -1,8 +1,8 @@
 /**
- * kubectl's JSONPath: a template with `{…}` expressions, ranges, filters and slices. It is a dialect of its own: no
- * leading `$` is needed, dots are escaped in keys, and what is missing prints nothing.
+ * kubectl's JSONPath dialect: a template with `{…}` expressions, ranges, filters and slices. The leading `$` is
+ * optional, dots in keys are escaped, and missing keys can print nothing.
  *
- * Upstream: staging/src/k8s.io/client-go/util/jsonpath (parser.go, jsonpath.go).
+ * Upstream: staging/src/k8s.io/client-go/util/jsonpath (parser.go, jsonpath.go)
  */
 import { goJsonOf, goType, goValue, isGoInteger } from '../../std/go-value.ts'
 import { isList, isMap, sortedKeysOf, type Tree } from '../../std/tree.ts'
@@ -11,7 +11,7 @@ import { isList, isMap, sortedKeysOf, type Tree } from '../../std/tree.ts'
 interface Bound {
   readonly value: number
   readonly known: boolean
-  /** The end of `[3]`, which is only there because of its beginning. */
+  /** Marks the implied end of a single index such as `[3]`. */
   readonly derived?: true
 }
 
@@ -46,21 +46,18 @@ export const isProblem = (value: unknown): value is JsonPathProblem =>
 
 const problem = (text: string): JsonPathProblem => ({ problem: text })
 
-// ---- parsing -----------------------------------------------------------------------------------
-
 const isTerminator = (letter: string | undefined): boolean => letter === undefined || /[\s.,[\]$@{}]/.test(letter)
 
 const SLICE = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/
 const KEY = /^'([^']*)'$/
 const COMPARISON = /^([^!<>=]+)([!<>=]+)(.+?)$/
 
-/** Reads one template; `at` moves forward. A class in all but name, alive only while it parses. */
+/** The parser's mutable cursor. */
 interface Reader {
   readonly input: string
   at: number
 }
 
-/** What stands between braces, or what is wrong with it. */
 type Parsed = Node[] | JsonPathProblem
 
 export function parseJsonPath(template: string): JsonPath | JsonPathProblem {
@@ -231,13 +228,11 @@ function parseFilter(reader: Reader): Parsed {
   return isProblem(right) ? right : [{ is: 'filter', left, right, operator: match ? match[2]! : 'exists' }]
 }
 
-// ---- finding -----------------------------------------------------------------------------------
-
 export interface FindOptions {
   readonly allowMissingKeys: boolean
 }
 
-/** State of one evaluation: how many ranges are open, and where the last one ended. */
+/** The state of one evaluation: the open ranges and the last `end` node. */
 interface Walk extends FindOptions {
   openRanges: number
   beginning: number
@@ -245,7 +240,6 @@ interface Walk extends FindOptions {
   lastEnd: Node | undefined
 }
 
-/** Carries a message out of nested steps; it never leaves `findResults`. */
 type Found = Tree[] | JsonPathProblem
 
 export function findResults(path: JsonPath, data: Tree, options: FindOptions): Tree[][] | JsonPathProblem {
@@ -429,8 +423,6 @@ const walkRecursive = (input: readonly Tree[]): Tree[] =>
     return children.length === 0 ? [] : [value, ...walkRecursive(children)]
   })
 
-// ---- printing ----------------------------------------------------------------------------------
-
 export const printOne = (value: Tree): string =>
   isList(value) || isMap(value) ? goJsonOf(value) : value === null ? '<nil>' : goValue(value)
 
@@ -450,7 +442,7 @@ export function printJsonPathAsJson(path: JsonPath, data: Tree, options: FindOpt
 
 const RELAXED = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/
 
-/** `x.y`, `.x.y` and `{x.y}` for `{.x.y}`: what --sort-by and custom columns take. */
+/** Expands `x.y`, `.x.y` and `{x.y}` to `{.x.y}`, for --sort-by and custom columns. */
 export function relaxedJsonPath(text: string): string | JsonPathProblem {
   if (text === '') return text
   const match = RELAXED.exec(text)

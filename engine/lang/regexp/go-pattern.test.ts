@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { goPattern } from './go-pattern.ts'
 
-/** As Go 1.26 says it. */
+/** The messages of Go 1.26. */
 const WRONG: Readonly<Record<string, string>> = {
   '(a': 'missing closing ): `(a`',
   'a)': 'unexpected ): `a)`',

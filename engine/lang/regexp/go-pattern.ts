@@ -1,8 +1,8 @@
 /**
- * Regular expressions as Go reads them.
+ * Compiles Go (RE2) regular expressions to JavaScript ones, with Go's error messages.
  *
  * Upstream: regexp/syntax
- * Left out: what Go's regular expressions have and JavaScript's have not.
+ * Left out: most Go syntax that JavaScript does not have.
  */
 import { rememberedByText } from '../../std/remembered.ts'
 
@@ -10,7 +10,7 @@ export interface PatternProblem {
   readonly problem: string
 }
 
-/** What Go does not know, and JavaScript does. Escaped letters and classes have been taken out. */
+/** JavaScript syntax that Go rejects. Matched after escapes and classes are masked. */
 const UNKNOWN: readonly (readonly [RegExp, string])[] = [
   [/\(\?[=!]/, 'invalid or unsupported Perl syntax'],
   [/\(\?<[=!][^)]*\)?/, 'invalid named capture'],
@@ -24,7 +24,7 @@ const MISTAKEN: readonly (readonly [RegExp, string])[] = [
   [/\(\?[^:P<][^):]*/, 'invalid or unsupported Perl syntax'],
 ]
 
-/** Letters that stand for themselves, each as another that means nothing. */
+/** Masks escapes and character classes with underscores, preserving offsets. */
 const bare = (source: string): string =>
   source.replace(/\\[\s\S]/g, '__').replace(/\[\^?\]?[^\]]*\]/g, (found) => '_'.repeat(found.length))
 
@@ -49,7 +49,7 @@ function mistakeIn(source: string): string {
   return range ? `invalid character class range: \`${range[1]}\`` : `invalid escape sequence: \`${source}\``
 }
 
-/** Go's flags stand inside of the pattern. */
+/** Translates a leading flag group such as `(?i)`. */
 export const goPattern = rememberedByText((source): RegExp | PatternProblem => {
   const [, flags = '', rest = source] = /^\(\?([ims]+)\)([\s\S]*)$/.exec(source) ?? []
   const reference = REFERENCE.exec(source)?.[1]

@@ -1,10 +1,10 @@
 /**
- * What the API server tells of itself on `/metrics`: how much is stored of each kind, which APIs nobody answers for, how many places each
- * priority level has.
+ * The API server's `/metrics`: object counts, unavailable APIServices, priority level seats and Service allocators.
  *
- * Upstream: staging/src/k8s.io/apiserver/pkg/{storage/etcd3,util/flowcontrol}/metrics, staging/src/k8s.io/kube-aggregator
- * Left out: requests, by whom and how many (`apiserver_request_total`), and how long they take; watches, admission, authentication and what
- * it asks of etcd; deprecated APIs that were asked for, but for Endpoints, which a controller asks for.
+ * Upstream: staging/src/k8s.io/apiserver/pkg/{storage/etcd3,util/flowcontrol}/metrics,
+ * staging/src/k8s.io/kube-aggregator
+ * Left out: request counts (`apiserver_request_total`) and latencies; watch, admission, authentication and etcd
+ * metrics; requested deprecated APIs other than Endpoints.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
@@ -17,10 +17,10 @@ export type Stored = (resource: string) => readonly KubeObject[]
 const isUnavailable = ({ status }: APIService): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === 'Available' && is !== 'True') ?? false
 
-/** How many requests are served at once: 400 that read and 200 that write. */
+/** The server's concurrency limit: 400 read-only and 200 mutating requests. */
 const PLACES = 600
 
-/** Each level has its share of them, rounded up; who is exempt needs none. */
+/** Divides the seats among priority levels by their shares, rounding up. */
 function placesByLevel(levels: readonly PriorityLevelConfiguration[]): Readonly<Record<string, number>> {
   const sharesOf = ({ spec }: PriorityLevelConfiguration): number =>
     (spec?.limited ?? spec?.exempt)?.nominalConcurrencyShares ?? 0
@@ -28,7 +28,7 @@ function placesByLevel(levels: readonly PriorityLevelConfiguration[]): Readonly<
   return Object.fromEntries(levels.map((level) => [level.metadata!.name, Math.ceil((PLACES * sharesOf(level)) / all)]))
 }
 
-/** Kinds that are only asked about are not stored. */
+/** Virtual resources such as reviews cannot be watched and are not stored. */
 const isStored = ({ verbs }: ServedKind): boolean => verbs.includes('watch')
 
 const UNAVAILABLE = '[ALPHA] Gauge of APIServices which are marked as unavailable broken down by APIService name.'
@@ -51,7 +51,7 @@ const PORTS = 'kube_apiserver_nodeport_allocator'
 /** From 30000 to 32767. */
 const NODE_PORTS = 2768
 
-/** Addresses and ports that Services have, and that are left. Ports are counted when somebody wants one. */
+/** Allocated and available ClusterIPs and NodePorts. Available ports are reported only after the first allocation. */
 function takenByServices(stored: Stored): readonly Family[] {
   const ranges = (stored('servicecidrs.networking.k8s.io') as readonly ServiceCIDR[])
     .flatMap(({ spec }) => spec?.cidrs ?? [])
@@ -107,7 +107,7 @@ export function apiServerMetrics(kinds: readonly ServedKind[], stored: Stored): 
 
 const CHECK = '[STABLE] This metric records the result of a single healthcheck.'
 
-/** `/metrics/slis`: which checks pass, by name, of each kind of question. */
+/** `/metrics/slis`: the passing health checks, by type and name. */
 export const healthMetrics = (checks: Readonly<Record<string, readonly string[]>>): readonly Family[] => [
   gauge(
     'kubernetes_healthcheck',

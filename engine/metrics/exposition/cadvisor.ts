@@ -1,9 +1,9 @@
 /**
- * `/metrics/cadvisor` of a kubelet: every control group of its machine, from the machine as a whole down to single containers.
+ * The kubelet's `/metrics/cadvisor`: usage of the root, Pod and container cgroups.
  *
  * Upstream: github.com/google/cadvisor 0.56 (metrics), pkg/kubelet/server
- * Left out: metrics of networks, disks, processes and pressure, and of memory what is not the working set; groups of system services and of
- * the pause containers.
+ * Left out: network, disk, process and pressure metrics; memory other than the working set; cgroups of system services
+ * and pause containers.
  */
 
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
@@ -13,7 +13,7 @@ import type { MeasuredContainer, MeasuredMachine, MeasuredPod, Usage } from './m
 import { coreSeconds, unixSeconds } from './resource.ts'
 import { counter, type Family, gauge, type Labels, type Sample } from './text.ts'
 
-/** A control group with what it may use; 0: as much as there is. */
+/** A cgroup with its usage and limits. A limit of 0 means unlimited. */
 interface Group extends Usage {
   readonly labels: Labels
   readonly startedAt: Millis
@@ -23,7 +23,7 @@ interface Group extends Usage {
 
 const NOBODY: Labels = { container: '', image: '', name: '', namespace: '', pod: '' }
 
-/** As systemd names it: its slices say where they lie. */
+/** The systemd slice path of a Pod's cgroup. */
 function sliceOf({ pod }: MeasuredPod): string {
   const quality = qualityOfService(pod)
   const parent = quality === 'Guaranteed' ? 'kubepods' : `kubepods-${quality.toLowerCase()}`

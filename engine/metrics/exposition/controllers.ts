@@ -1,9 +1,8 @@
 /**
- * What the controller manager tells of itself: how nodes are, zone by zone, how endpoints are spread over slices, and how much each of its
- * controllers has had to do.
+ * kube-controller-manager's `/metrics`: workqueues, node health by zone, and EndpointSlices.
  *
  * Upstream: cmd/kube-controller-manager, pkg/controller, staging/src/k8s.io/client-go/util/workqueue
- * Left out: how long things take; queues of helpers that have no controller of their own.
+ * Left out: latencies; secondary workqueues.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { EndpointSlice, Node } from '../../api/types.generated.ts'
@@ -11,14 +10,14 @@ import { zoneName } from '../../scheduler/cache/zones.ts'
 import type { Stored } from './api-server.ts'
 import { byLabel, counter, type Family, gauge } from './text.ts'
 
-/** How many keys a controller has had in its queue, and how many wait there. */
+/** The total adds and the current depth of a controller's workqueue. */
 export interface Queued {
   readonly controller: string
   readonly added: number
   readonly waiting: number
 }
 
-/** By our names of the controllers, upstream's names of their queues. */
+/** Upstream's workqueue names, by controller name. */
 const QUEUES: Readonly<Record<string, string>> = {
   'clusterrole-aggregation-controller': 'ClusterRoleAggregator',
   'cronjob-controller': 'cronjob',

@@ -1,22 +1,21 @@
 /**
- * What CoreDNS tells on port 9153: its build, and which plugins answer for which zones, as its Corefile says.
+ * CoreDNS's metrics on port 9153: build info and the enabled plugins per zone.
  *
  * Upstream: github.com/coredns/coredns/plugin/metrics
- * Left out: questions and answers, and how long they take (`coredns_dns_requests_total`); what it keeps for later.
+ * Left out: request, response and latency metrics (`coredns_dns_requests_total`); cache metrics.
  */
 
 import { BANNER } from '../../images/coredns.ts'
 import { parseCorefile } from '../../node/dns/corefile.ts'
 import { type Family, gauge } from './text.ts'
 
-/** They set the server up, and are not asked for answers. */
+/** Plugins that configure the server and do not handle queries. */
 const ASIDE: ReadonlySet<string> = new Set(['bind', 'debug', 'health', 'pprof', 'ready', 'reload', 'root', 'tls'])
 
 const BUILD =
   "A metric with a constant '1' value labeled by version, revision, and goversion from which CoreDNS was built."
 const ENABLED = 'A metric that indicates whether a plugin is enabled on per server and zone basis.'
 
-/** A zone ends where all names end. */
 const whole = (zone: string): string => (zone.endsWith('.') ? zone : `${zone}.`)
 
 export function corednsMetrics(corefile: string): readonly Family[] {

@@ -1,13 +1,13 @@
 /**
- * Which features of Kubernetes are on, as every one of its programs tells it: nobody here turns any on or off.
+ * The `kubernetes_feature_enabled` metric, which lists the default feature gates.
  *
- * Upstream: staging/src/k8s.io/component-base/featuregate; what a v1.36.3 API server told
- * Left out: flags and configurations that change them.
+ * Upstream: staging/src/k8s.io/component-base/featuregate; recorded from a v1.36.3 API server
+ * Left out: changing feature gates by flag or configuration.
  */
 import { type Family, gauge } from './text.ts'
 
 interface Features {
-  /** Nothing where it is here to stay. */
+  /** Empty for GA features. */
   readonly stage: string
   readonly value: 0 | 1
   readonly names: string

@@ -1,8 +1,9 @@
 /**
- * What kube-proxy tells of itself: how many rules it has written, and how many Services send nobody on from this machine.
+ * kube-proxy's `/metrics`: the number of iptables rules, and of Services with a Local traffic policy and no local
+ * endpoints.
  *
  * Upstream: pkg/proxy/metrics
- * Left out: what it counts and how long things take.
+ * Left out: counters and latencies.
  */
 import type { Chains, Match, Tables } from '../../node/network/rule.ts'
 import type { ProxyMode } from '../../node/proxy/mode.ts'
@@ -16,13 +17,13 @@ const commentOf = (matches: readonly Match[]): string => {
   return found?.match === 'comment' ? found.comment : ''
 }
 
-/** Each port of a Service counts once, however many addresses it has. */
+/** Counts each Service port once, regardless of its number of addresses. */
 function withoutLocal(chains: Chains, chain: string): number {
   const comments = (chains[chain] ?? []).map(({ matches }) => commentOf(matches))
   return new Set(comments.filter((text) => text.endsWith('has no local endpoints'))).size
 }
 
-/** By the rules of iptables, which say it whatever the mode is; their number is told in iptables mode only. */
+/** Derived from the iptables rules in every mode. The rule count is reported only in iptables mode. */
 export function kubeProxyMetrics({ filter, nat }: Tables, mode: ProxyMode): readonly Family[] {
   const family = { ip_family: 'IPv4' }
   const tables: readonly Sample[] = Object.entries({ filter, nat }).map(([table, chains]) => ({

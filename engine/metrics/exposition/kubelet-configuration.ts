@@ -1,15 +1,15 @@
 /**
- * `/configz` of a kubelet: what it goes by, which is what its file says and, where that says nothing, what is usual.
+ * The kubelet's `/configz`: its configuration file merged over the defaults.
  *
  * Upstream: pkg/kubelet/apis/config/v1beta1/defaults.go
- * Left out: that a kubelet goes by its file as it was when it started; flags.
+ * Left out: flags; the configuration as of startup (the current file is shown).
  */
 import { fileOn, KUBELET_CONFIG } from '../../node/host/files.ts'
 import type { Machine } from '../../node/slice.ts'
 import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 
-/** In the order of upstream's own type. */
+/** In upstream's field order. */
 const USUAL: TreeMap = {
   kind: 'KubeletConfiguration',
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
@@ -114,7 +114,7 @@ const USUAL: TreeMap = {
   failCgroupV1: true,
 }
 
-/** kubeadm writes down a great many things as nothing. */
+/** kubeadm writes zero values for unset fields. */
 const saysNothing = (value: Tree | undefined): boolean =>
   value === undefined || value === null || ['', '0s', '0', 0].includes(value as string | number)
 
@@ -125,7 +125,7 @@ function withFile(usual: Tree | undefined, said: Tree | undefined): Tree {
   return Object.fromEntries([...names].map((name) => [name, withFile((usual as TreeMap)[name], said[name])]))
 }
 
-/** An empty text or list, and a switch that is off by itself, are not there at all. */
+/** Mirrors omitempty for empty strings, empty lists and rotateCertificates. */
 const isShown = ([name, value]: readonly [string, Tree]): boolean =>
   value !== '' && !(isList(value) && value.length === 0) && !(name === 'rotateCertificates' && value === false)
 

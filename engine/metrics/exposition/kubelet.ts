@@ -1,8 +1,8 @@
 /**
- * `/metrics` of a kubelet: how many pods and containers it has, and how full the volumes are that they claimed.
+ * The kubelet's `/metrics`: Pod and container counts, and PersistentVolumeClaim usage.
  *
  * Upstream: pkg/kubelet/metrics
- * Left out: what it counts and how long things take; probes; inodes of volumes.
+ * Left out: counters and latencies; probe metrics; volume inodes.
  */
 import { recordsIn } from '../../node/kubelet/resting-pod.ts'
 import type { MeasuredMachine, MeasuredVolume } from './measured.ts'

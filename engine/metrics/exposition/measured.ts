@@ -1,10 +1,9 @@
 /**
- * What a kubelet measures of its machine and of the containers on it, for all the forms in which it tells of that: how much they have used since
- * they began, and what they use now.
+ * The kubelet's stats provider: current and cumulative usage of the machine, its Pods and their containers. All stats
+ * endpoints use it.
  *
  * Upstream: github.com/google/cadvisor, pkg/kubelet/stats
- * Left out: what has gone by wires and to disks; waiting for processors, memory and disks (PSI); page faults. What a container used that is gone
- * is forgotten with it, as is what a shell was busy with before it came to rest.
+ * Left out: network and disk I/O, PSI, page faults; past CPU time of exited containers and of shells that are now idle.
  */
 
 import { amountOf } from '../../api/quantity-units.ts'
@@ -26,11 +25,10 @@ import type { Millis } from '../../std/time.ts'
 import { SYSTEM } from '../samples.ts'
 import { useOfContainer, workOfContainer } from '../use.ts'
 
-/** Of one container, of a pod, or of a machine. */
 export interface Usage {
-  /** Thousandths of a processor, lately. */
+  /** Recent CPU usage in millicores. */
   readonly milliCpu: number
-  /** Milliseconds of a processor, since it began. */
+  /** Cumulative CPU time. */
   readonly work: Millis
   readonly bytes: number
 }
@@ -38,7 +36,7 @@ export interface Usage {
 export interface MeasuredContainer extends Usage {
   readonly container: ContainerRecord
   readonly spec: Container
-  /** What it wrote over its image, in bytes. */
+  /** The size of the writable layer, in bytes. */
   readonly written: number
 }
 
@@ -53,7 +51,7 @@ export interface MeasuredVolume {
   readonly name: string
   readonly capacity: number
   readonly used: number
-  /** The claim by which the pod came to it. */
+  /** The name of the PersistentVolumeClaim, if any. */
   readonly claim?: string
 }
 
@@ -66,7 +64,7 @@ export interface Disk {
 export interface MeasuredMachine extends Usage {
   readonly machine: Machine
   readonly now: Millis
-  /** In the order of their names. */
+  /** Sorted by namespace and name. */
   readonly pods: readonly MeasuredPod[]
   readonly disk: Disk
 }
@@ -92,10 +90,10 @@ function measuredContainer(
   return [{ ...use, work, container, spec, written: writtenBy(machine, record, container) }]
 }
 
-/** Who knows what is behind the claim of a pod. */
+/** Resolves a Pod's claim to its PersistentVolume. */
 export type Claimed = (pod: Pod, claim: string) => PersistentVolume | undefined
 
-/** Disks of a cloud are as large as they are said to be; what lies on the machine is as full as its disk. Others are not measured. */
+/** A CSI volume reports its own capacity, and a local volume the host disk's. Other volumes have no stats. */
 function claimedVolume(machine: Machine, disk: Disk, volume: PersistentVolume | undefined) {
   const { csi, local, capacity } = volume?.spec ?? {}
   if (local) return disk
@@ -134,7 +132,7 @@ function diskOf(machine: Machine): Disk {
   return { capacity: size * KIBIBYTE, used: used * KIBIBYTE, images }
 }
 
-/** The system works as long as the machine runs. */
+/** The constant system overhead since the kubelet started. */
 export const systemUsage = ({ kubelet }: Machine, now: Millis): Usage => ({
   ...SYSTEM,
   work: (SYSTEM.milliCpu * (now - kubelet.startedAt)) / 1000,

@@ -1,8 +1,8 @@
 /**
- * What every program of the control plane and every kubelet tells of itself: which build it is, since when it runs, which features are on.
+ * The metrics common to all Kubernetes components: build info, start time, feature gates and leader election status.
  *
  * Upstream: staging/src/k8s.io/component-base/metrics
- * Left out: what Go's runtime tells (memory, goroutines, garbage), and what programs count: requests, durations, errors.
+ * Left out: Go runtime metrics; request, latency and error metrics.
  */
 import { serverVersion } from '../../api/discovery.ts'
 import { LATEST, minorOf } from '../../images/registry/releases.ts'

@@ -1,5 +1,5 @@
 /**
- * `/metrics/resource` of a kubelet: what a metrics server reads, and nothing else.
+ * The kubelet's `/metrics/resource`, which metrics-server scrapes.
  *
  * Upstream: pkg/kubelet/metrics/collectors/resource_metrics.go
  */
@@ -7,10 +7,9 @@ import { EPOCH, type Millis } from '../../std/time.ts'
 import type { MeasuredContainer, MeasuredMachine, MeasuredPod, Usage } from './measured.ts'
 import { counter, type Family, gauge, type Labels, type Sample } from './text.ts'
 
-/** As Unix counts. */
 export const unixSeconds = (at: Millis): number => (EPOCH + at) / 1000
 
-/** To the nanosecond. */
+/** Cumulative CPU seconds, rounded to nanoseconds. */
 export const coreSeconds = ({ work }: Usage): number => Math.round(work * 1e6) / 1e9
 
 const podLabels = ({ pod: { metadata } }: MeasuredPod): Labels => ({
@@ -21,7 +20,7 @@ const podLabels = ({ pod: { metadata } }: MeasuredPod): Labels => ({
 const STABLE = '[STABLE]'
 const ALPHA = '[ALPHA]'
 
-/** No machine has anything to swap to. */
+/** Machines have no swap. */
 const NO_SWAP = 0
 
 export function resourceMetrics({ pods, now, ...node }: MeasuredMachine): readonly Family[] {

@@ -1,8 +1,8 @@
 /**
- * What the scheduler tells of itself, and, on `/metrics/resources`, what every Pod that has not ended asks for and may take.
+ * kube-scheduler's `/metrics`, and `/metrics/resources` with the requests and limits of nonterminal Pods.
  *
  * Upstream: pkg/scheduler/metrics
- * Left out: what it counts (attempts, events) and how long things take.
+ * Left out: counters (attempts, events) and latencies.
  */
 import { wholePodAmounts } from '../../api/pod-amounts.ts'
 import { amountOf } from '../../api/quantity-units.ts'

@@ -1,8 +1,8 @@
 /**
- * `/stats/summary` of a kubelet: its machine, and each pod on it down to containers and volumes.
+ * The kubelet's `/stats/summary`: usage of the node, its Pods, containers and volumes.
  *
  * Upstream: staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1
- * Left out: network, io, psi, inodes, page faults, process ids, logs; the system's own containers but for `pods`.
+ * Left out: network, io, psi, inodes, page faults, PIDs, logs; system containers other than `pods`.
  */
 import { amountOf } from '../../api/quantity-units.ts'
 import { allocatableMemory } from '../../node/node-status.ts'
@@ -17,7 +17,7 @@ const cpu = (time: string, { milliCpu, work }: Usage) => ({
   usageCoreNanoSeconds: Math.round(work * NANOSECONDS),
 })
 
-/** `limit`: 0 where there is none. */
+/** A `limit` of 0 means unlimited. */
 const memory = (time: string, { bytes }: Usage, limit: number) => ({
   time,
   ...(limit > 0 && { availableBytes: Math.max(0, limit - bytes) }),

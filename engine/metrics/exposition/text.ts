@@ -1,9 +1,8 @@
 /**
- * What programs measure about themselves, as Prometheus and other collectors read it: families by name, each with what it means, its type, and
- * a value for every combination of labels.
+ * The Prometheus text exposition format.
  *
  * Upstream: github.com/prometheus/common/expfmt
- * Left out: histograms and summaries, which would need every single duration; the protobuf form.
+ * Left out: histograms and summaries; the protobuf format.
  */
 import { goFloat } from '../../std/go-value.ts'
 import type { Millis } from '../../std/time.ts'
@@ -13,7 +12,7 @@ export type Labels = Readonly<Record<string, string>>
 export interface Sample {
   readonly labels?: Labels
   readonly value: number
-  /** When it was measured, where that is told. */
+  /** The optional sample timestamp. */
   readonly at?: Millis
 }
 
@@ -33,13 +32,13 @@ const familyOf =
 export const gauge = familyOf('gauge')
 export const counter = familyOf('counter')
 
-/** One sample for each pair of a label's value and a number. */
+/** Builds one sample per value of a label. */
 export const byLabel = (label: string, values: Readonly<Record<string, number>>): readonly Sample[] =>
   Object.entries(values).map(([name, value]) => ({ labels: { [label]: name }, value }))
 
 const escaped = (text: string): string => text.replace(/[\\\n"]/g, (one) => (one === '\n' ? '\\n' : `\\${one}`))
 
-/** From here on Go writes the shortest form of a number with an exponent. */
+/** The decimal exponent from which numbers are printed in scientific notation. */
 const EXPONENTS_FROM = 6
 
 const sortedLabels = (labels: Labels = {}): readonly (readonly [string, string])[] =>
@@ -51,7 +50,7 @@ function sampleText(name: string, { labels, value, at }: Sample): string {
   return `${name}${listed} ${goFloat(value, EXPONENTS_FROM)}${at === undefined ? '' : ` ${at}`}\n`
 }
 
-/** By the first label that differs. */
+/** Orders samples by their label values. */
 function inOrder(one: Sample, other: Sample): number {
   const others = sortedLabels(other.labels)
   for (const [i, [, text]] of sortedLabels(one.labels).entries()) {
@@ -66,7 +65,7 @@ function familyText({ name, type, help, samples }: Family): string {
   return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${values.join('')}`
 }
 
-/** Families of which there is nothing to say are not there. */
+/** Formats the families in name order, omitting those without samples. */
 export const expositionText = (families: readonly Family[]): string =>
   families
     .filter(({ samples }) => samples.length > 0)

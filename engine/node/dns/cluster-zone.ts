@@ -1,7 +1,6 @@
 /**
- * The names of a cluster: CoreDNS's plugin `kubernetes` answers from Services and EndpointSlices, so that a program
- * needs to know a Service's name and nothing else. ClusterIP Services have their address, headless ones all their
- * pods', and every address of a pod has a name, whether there is such a pod or not.
+ * The CoreDNS `kubernetes` plugin, which serves the cluster zone from Services and EndpointSlices. A ClusterIP Service
+ * resolves to its cluster IP, and a headless Service to its endpoints.
  *
  * Upstream: coredns/coredns, plugin/kubernetes and plugin/backend_lookup.go
  * Left out: zone transfers, multicluster zones, namespace_labels and the label selectors, IPv6.
@@ -25,10 +24,10 @@ export interface ZoneOptions {
   readonly endpointPodNames: boolean
 }
 
-/** How names outside the zone are found out: the target of an external name, say. */
+/** Resolves a name outside the zone, such as the target of an ExternalName Service. */
 export type Lookup = (query: Query) => Answer
 
-/** A place a name stands for, before it is written as a record of some type. */
+/** A host and port that a name resolves to, independent of the record type. */
 interface Target {
   readonly host: string
   readonly isAddress: boolean
@@ -37,7 +36,7 @@ interface Target {
   readonly owner: string
 }
 
-/** `undefined` says that there is no such name; an empty list that the name has nothing of its own. */
+/** `undefined` means NXDOMAIN; an empty list means that the name exists without records. */
 type Found = readonly Target[] | undefined
 
 interface Parsed {
@@ -107,7 +106,7 @@ function serviceTargets(view: DnsView, options: ZoneOptions, parsed: Parsed): Fo
   return orNothing(open.map(({ port }) => ({ host: clusterIP!, isAddress: true, port, owner: domain })))
 }
 
-/** A dashed address is answered without looking, unless the pods are to be verified. */
+/** Resolves a Pod name such as `10-244-0-3`. Only `pods verified` checks that the Pod exists. */
 function podTargets(view: DnsView, { pods, zone }: ZoneOptions, { service, namespace }: Parsed): Found {
   const address = service.replaceAll('-', '.')
   if (pods === 'disabled' || parseIpv4(address) === undefined) return undefined
@@ -126,7 +125,6 @@ function ownServiceTargets(view: DnsView, options: ZoneOptions): Found {
   return serviceTargets(view, options, { kind: 'svc', namespace, service, endpoint: '', port: '', protocol: '' })
 }
 
-/** What a name of the zone stands for. */
 function targetsOf(view: DnsView, options: ZoneOptions, name: string): Found {
   const labels = labelsBefore(name, options.zone)
   if (labels.length === 0) return []
@@ -149,7 +147,7 @@ const distinct = (records: readonly ResourceRecord[]): readonly ResourceRecord[]
 
 const MOST_ALIASES = 7
 
-/** Follows an external name; inside the zone the alias is only told if it leads somewhere. */
+/** Follows an ExternalName. A CNAME within the zone is returned only if its target resolves. */
 function alias(zone: Zone, query: Query, { host }: Target, depth: number): readonly ResourceRecord[] {
   const { options } = zone
   if (depth > MOST_ALIASES) return []
@@ -169,7 +167,7 @@ function addresses(zone: Zone, query: Query, targets: readonly Target[], depth =
   return distinct(records)
 }
 
-/** All ports share the weight of 100. */
+/** Builds SRV records. The targets share a total weight of 100. */
 function services(zone: Zone, query: Query, targets: readonly Target[]): Answer {
   const { ttl } = zone.options
   const inside = targets.filter(({ isAddress, port }) => isAddress && port !== -1)
@@ -195,7 +193,7 @@ const noSuchName = ({ view, options }: Zone): Answer => answerOf([], [], 'NXDOMA
 
 const DNS_SCHEMA_VERSION: Omit<ResourceRecord, 'name'> = { ttl: 28800, type: 'TXT', data: '1.1.0' }
 
-/** Only the version of the naming scheme has a text; every other name, real or not, has none. */
+/** Only `dns-version` has a TXT record. Any other name gets an empty answer, whether or not it exists. */
 function text(zone: Zone, query: Query): Answer {
   const labels = labelsBefore(query.name, zone.options.zone)
   if (labels.length !== 1 || labels[0] !== 'dns-version') return nothingHere(zone)
@@ -228,7 +226,6 @@ function written(zone: Zone, query: Query, targets: readonly Target[]): Answer {
   return answerOf([])
 }
 
-/** The answer to a question about a name of the zone; there is always one. */
 export function answerInZone(zone: Zone, query: Query): Answer {
   const isApex = labelsBefore(query.name, zone.options.zone).length === 0
   if (isApex && query.type === 'SOA')
@@ -243,7 +240,7 @@ export function answerInZone(zone: Zone, query: Query): Answer {
 
 const REVERSE = '.in-addr.arpa'
 
-/** Which names an address has: its Service's, or those it has as an endpoint. Undefined: none is known here. */
+/** Answers a PTR query for a cluster IP or an endpoint IP. Returns undefined for other addresses. */
 export function reverseAnswer(view: DnsView, options: ZoneOptions, query: Query): Answer | undefined {
   const name = canonical(query.name)
   if (query.type !== 'PTR' || !name.endsWith(REVERSE)) return undefined

@@ -1,9 +1,9 @@
 /**
- * The Corefile: which zones CoreDNS serves and by which plugins, in a ConfigMap that people edit and break.
+ * Parser for the Corefile, which configures the zones and plugins of CoreDNS.
  *
  * Upstream: coredns/coredns, Corefile syntax
- * Left out: snippets, imports and environment variables; plugins beyond those of a cluster's standard Corefile are
- * listed by `unknownPlugins` and otherwise skipped.
+ * Left out: snippets, imports and environment variables. Plugins outside a cluster's standard Corefile are reported by
+ * `unknownPlugins` and otherwise ignored.
  */
 export interface Directive {
   readonly name: string
@@ -18,7 +18,7 @@ export interface ServerBlock {
   readonly plugins: readonly Directive[]
 }
 
-/** Words of a line, braces apart; what follows `#` is for people. */
+/** Splits a line into tokens and drops its comment. */
 const wordsOf = (line: string): readonly string[] =>
   line
     .replace(/(^|\s)#.*/, '')
@@ -57,7 +57,7 @@ export function parseCorefile(text: string): readonly ServerBlock[] {
   return readBlock({ lines, at: 0 }).map(serverBlock)
 }
 
-/** Answering does not depend on these: they watch, log, or take care of the process. */
+/** Plugins that do not affect responses. */
 const SILENT = [
   'errors',
   'log',
@@ -74,7 +74,7 @@ const SILENT = [
 
 const MODELLED = ['kubernetes', 'forward', 'cache', 'loadbalance']
 
-/** Plugins of a Corefile that are not modelled: whoever loads it should be told. */
+/** Lists the plugins that are not simulated, so that the caller can warn about them. */
 export const unknownPlugins = (blocks: readonly ServerBlock[]): readonly string[] => [
   ...new Set(
     blocks

@@ -1,4 +1,4 @@
-/** What CoreDNS has seen: a store as of the last delivery to it. The same objects give the same view. */
+/** Builds the CoreDNS view from the store as of its last watch event. Memoized on the underlying collections. */
 import { collectionOf, type Store } from '../../etcd/store.ts'
 import { sortedKeys, sortedValues } from '../../std/sorted.ts'
 import type { EndpointSlice, Service } from '../proxy/objects.ts'

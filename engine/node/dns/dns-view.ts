@@ -1,6 +1,4 @@
-/**
- * What CoreDNS knows of the cluster: its watches' last delivery, looked up by name or address.
- */
+/** The objects that CoreDNS watches, indexed by name and by IP address. */
 
 import { grouped } from '../../std/grouped.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from '../proxy/objects.ts'
@@ -12,9 +10,9 @@ export interface DnsView {
   readonly namespaces: readonly string[]
   /** For `pods verified`; not watched otherwise. */
   readonly pods?: readonly { readonly namespace: string; readonly name: string; readonly ip: string }[]
-  /** The Service CoreDNS itself is behind, `kube-system/kube-dns`: it is the zone's name server. */
+  /** The Service in front of CoreDNS, `kube-system/kube-dns`, which is the zone's name server. */
   readonly ownService?: string
-  /** The start of the zone, a count of seconds that grows with every change. */
+  /** The SOA serial, which increases with every change. */
   readonly serial?: number
 }
 
@@ -37,7 +35,7 @@ interface Index {
 
 const keyOf = ({ metadata }: Service): string => `${metadata.namespace}/${metadata.name}`
 
-/** Only ready endpoints have records; an EndpointSlice calls unready ones ready when they are to be published. */
+/** Only ready endpoints get records. With publishNotReadyAddresses, the EndpointSlice marks all endpoints ready. */
 function endpointsOf(slice: EndpointSlice): readonly DnsEndpoint[] {
   const service = `${slice.metadata.namespace}/${slice.metadata.labels?.[SERVICE_NAME_LABEL]}`
   const ports = (slice.ports ?? []).map(({ name = '', protocol = 'TCP', port = -1 }) => ({ name, protocol, port }))

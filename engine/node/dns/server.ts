@@ -1,10 +1,9 @@
 /**
- * CoreDNS: takes a question through the plugins of its Corefile. Names of the cluster are answered from what it
- * watches, everything else is asked of the resolver of the machine it runs on, and answers from there are kept for
- * thirty seconds at most.
+ * CoreDNS: runs a query through the plugin chain of its Corefile. Cluster names are answered from watched objects;
+ * other names are forwarded, and the `cache` plugin caps their TTL.
  *
  * Upstream: coredns/coredns
- * Left out: what the cache keeps (an answer from it is the same but for its TTL), autopath, hosts, rewrite, template.
+ * Left out: cache storage (only its effect on TTLs is simulated), autopath, hosts, rewrite, template.
  */
 
 import {
@@ -20,14 +19,14 @@ import { answerInZone, type Lookup, reverseAnswer, type Zone, type ZoneOptions }
 import { type Directive, optionOf, parseCorefile, pluginOf, type ServerBlock } from './corefile.ts'
 import type { DnsView } from './dns-view.ts'
 
-/** The world's name servers: what `forward` asks. Without one, nobody answers. */
+/** The upstream resolvers of the `forward` plugin. Without them, forwarding returns SERVFAIL. */
 export type Upstream = (query: Query, servers: readonly string[]) => Answer
 
 export interface DnsServer {
   readonly view: DnsView
   readonly corefile: string
   readonly upstream?: Upstream
-  /** The order of equal addresses, when the Corefile says `loadbalance`. */
+  /** Shuffles address records for the `loadbalance` plugin. */
   readonly draw?: Draw
 }
 
@@ -63,7 +62,7 @@ function fallsThrough(plugin: Directive, name: string): boolean {
   return zones !== undefined && (zones.length === 0 || zones.some((zone) => isWithin(name, zone)))
 }
 
-/** The answer of `kubernetes`, or undefined when the question is not its own or falls through to the next plugin. */
+/** Runs the `kubernetes` plugin. Returns undefined if the name is outside its zones or falls through. */
 function fromCluster(server: DnsServer, plugin: Directive, query: Query, lookup: Lookup): Answer | undefined {
   const options = zoneOptions(plugin)
   const zone: Zone = { view: server.view, options, lookup }
@@ -90,7 +89,7 @@ const capped = (records: readonly ResourceRecord[], ttl: number): readonly Resou
 const DEFAULT_CACHE_SECONDS = 3600
 const LEAST_CACHE_SECONDS = 5
 
-/** An answer that may be kept gets one TTL for all its records: the least, but no more than the cache keeps it. */
+/** Gives all records of a cacheable response the lowest TTL among them, clamped to the cache's limits. */
 function cached(block: ServerBlock, answer: Answer): Answer {
   const plugin = pluginOf(block, 'cache')
   if (!plugin) return answer
@@ -108,7 +107,7 @@ function cached(block: ServerBlock, answer: Answer): Answer {
 
 const isAddress = ({ type }: ResourceRecord): boolean => type === 'A' || type === 'AAAA'
 
-/** Whoever takes the first address of several shall not always get the same. */
+/** Shuffles address records, so that clients which use the first one are spread out. */
 function balanced(server: DnsServer, block: ServerBlock, query: Query, answer: Answer): Answer {
   const { draw } = server
   const addresses = answer.answer.filter(isAddress)
@@ -118,7 +117,6 @@ function balanced(server: DnsServer, block: ServerBlock, query: Query, answer: A
   return { ...answer, answer: [...answer.answer.filter((record) => !isAddress(record)), ...shuffled] }
 }
 
-/** The answer of CoreDNS to a question. */
 export function resolve(server: DnsServer, query: Query): Answer {
   const block = blockFor(parsed(server.corefile), query.name)
   if (!block) return REFUSED

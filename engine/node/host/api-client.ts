@@ -1,8 +1,9 @@
 /**
- * How programs of a machine speak to the API server: over the network, as whoever their kubeconfig says they are.
+ * The API client of host programs such as kubeadm. It connects over the simulated network with the credentials in a
+ * kubeconfig.
  *
  * Upstream: staging/src/k8s.io/client-go/{rest,tools/clientcmd}
- * Left out: contexts other than the first, authorities (nothing is encrypted).
+ * Left out: contexts other than the first; certificate authorities (nothing is encrypted).
  */
 import type { Draft } from '../../api/object.ts'
 import { DIALLED } from '../../images/http-clients.ts'
@@ -24,7 +25,7 @@ export interface Connection {
 }
 
 export interface Answer {
-  /** 0 when nobody answered; the message then says why. */
+  /** 0 if the connection failed; `message` then has the reason. */
   readonly code: number
   readonly body: Draft
   readonly message: string
@@ -37,7 +38,7 @@ const firstOf = (tree: Tree | undefined, list: string, entry: string, field: str
 
 const parsedOnce = rememberedByText(parseYaml)
 
-/** Where a kubeconfig leads, and as whom; `read` gives the files that it names. */
+/** Extracts the server and credentials from a kubeconfig. `read` loads the files that it references. */
 export function connectionIn(text: string, read: (path: string) => string): Connection {
   const parsed = parsedOnce(text)
   const config = parsed.ok && isMap(parsed.value) ? parsed.value : undefined

@@ -1,9 +1,9 @@
 /**
- * `apt-get`, `apt-mark` and `apt-cache` on a machine: how it gets another version of kubeadm, kubelet and kubectl. Whoever upgrades a cluster
- * says which; that is why the packages are held, and why each series has a repository of its own.
+ * `apt-get`, `apt-mark` and `apt-cache`, for upgrading kubeadm, kubelet and kubectl. The packages are held, and each
+ * minor version has its own repository.
  *
  * Upstream: apt 2.6
- * Left out: answering questions: what apt would ask about is not done without -y.
+ * Left out: interactive prompts. An operation that needs confirmation aborts without -y.
  */
 
 import { compareVersions, isSeries, releasesIn } from '../../images/registry/releases.ts'
@@ -27,7 +27,7 @@ import {
   statusText,
 } from './packages.ts'
 
-/** What it prints at once, and what it does and prints when that has taken its time. */
+/** The immediate output of an operation, its duration, and the step that completes it. */
 interface Work {
   readonly first: CommandOutput
   readonly takes?: Millis
@@ -46,19 +46,17 @@ const textAt = ({ command: { files } }: Desk, path: string): string => {
 
 const installedOn = (desk: Desk): Packages => packagesIn(textAt(desk, STATUS))
 
-/** What is done is only said to a person. */
+/** Progress lines end in "Done" only on a terminal. */
 const steps = ({ isAtTerminal }: Desk, ...names: readonly string[]): string =>
   names.map((name) => `${name}...${isAtTerminal ? ' Done' : ''}\n`).join('')
 
 const fails = (stderr: string, stdout = ''): Work => ({ first: { stdout, stderr, exit: 100 } })
 
-// ---- update ----
-
 const DEBIAN = ['debian bookworm', 'debian bookworm-updates', 'debian-security bookworm-security']
 
 const MIRROR = 'https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:'
 
-/** Which series the sources name. */
+/** The minor versions configured in the apt sources. */
 const wantedSeries = (desk: Desk): readonly string[] =>
   [...textAt(desk, SOURCES).matchAll(/^deb .*stable:\/v(\d+\.\d+)\/deb/gm)].map(([, series]) => series!)
 
@@ -87,9 +85,7 @@ function update(desk: Desk): Work {
   return { first: { stdout: [...first, ...told].join('') }, takes: seconds(1), after }
 }
 
-// ---- install ----
-
-/** Newest first: what the lists offer, and what is there. */
+/** The available versions and the installed one, newest first. */
 const offered = (desk: Desk, { version }: Installed): readonly string[] =>
   [...new Set([...listed(desk).flatMap(releasesIn), version])].sort((one, other) => compareVersions(other, one))
 
@@ -104,7 +100,7 @@ is only available from another source
 
 `
 
-/** What else guides want to have: all of it is there, in the version of Debian 12. */
+/** Other packages that installation guides request. All are preinstalled in their Debian 12 versions. */
 const PRESENT: Readonly<Record<string, string>> = {
   'apt-transport-https': '2.6.2',
   'bash-completion': '1:2.11-6',
@@ -127,7 +123,7 @@ const PRESENT: Readonly<Record<string, string>> = {
 
 const isPresent = (word: string): boolean => Object.hasOwn(PRESENT, word)
 
-/** `kubeadm`, `kubeadm=1.36.3-1.1`, `kubeadm=1.36.3-*`, or why there is no such thing. */
+/** Resolves `kubeadm`, `kubeadm=1.36.3-1.1` or `kubeadm=1.36.3-*` to a version, or returns the failure. */
 function wantedBy(desk: Desk, word: string): Wanted | Work {
   const [name = '', version] = word.split('=')
   if (!isPackage(name)) return fails(`E: kubefold has only the packages ${PACKAGES.join(', ')}, not ${name}\n`)
@@ -146,7 +142,7 @@ const isOlder = ({ from, to }: Wanted): boolean => compareVersions(to, from.vers
 const listOf = (title: string, wanted: readonly Wanted[]): string =>
   wanted.length === 0 ? '' : `${title}:\n  ${wanted.map(({ name }) => name).join(' ')}\n`
 
-/** How many could be newer than they will be. */
+/** Counts the upgradable packages that stay unchanged. */
 const leftBehind = (desk: Desk, changes: readonly Wanted[]): number =>
   PACKAGES.filter((name) => {
     const installed = installedOn(desk)[name]
@@ -160,7 +156,7 @@ function countText(desk: Desk, changes: readonly Wanted[]): string {
   return `${changes.length - down} upgraded, 0 newly installed, ${downgraded}0 to remove and ${leftBehind(desk, changes)} not upgraded.\n`
 }
 
-/** What apt does not do without being asked twice. */
+/** Returns an error for downgrades and changes to held packages, unless a flag allows them. */
 function objection({ command: { argv } }: Desk, changes: readonly Wanted[]): string | undefined {
   const says = (flag: string) => argv.includes(`--${flag}`) || argv.includes('--force-yes')
   const isHeld = changes.some(({ from }) => from.isHeld) && !says('allow-change-held-packages')
@@ -227,7 +223,7 @@ function carryOut(desk: Desk, changes: readonly Wanted[], told: string): Work {
   return { first: { stdout }, takes: seconds(3), after: () => exchange(desk, changes) }
 }
 
-/** Everything that may be newer, but for what is held. */
+/** Upgrades all packages that are not held. */
 function upgrade(desk: Desk): Work {
   const packages = installedOn(desk)
   const free = PACKAGES.filter((name) => !packages[name].isHeld)
@@ -246,8 +242,6 @@ function upgrade(desk: Desk): Work {
   const up = listOf('The following packages will be upgraded', changes)
   return carryOut(desk, changes, read + back + up + countText(desk, changes))
 }
-
-// ---- the verbs ----
 
 const NO_SCRIPTS = '\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n'
 
@@ -299,7 +293,7 @@ function mark(desk: Desk, verb: string, names: readonly string[]): CommandOutput
   return { stdout: told.join(''), exit: 0 }
 }
 
-/** Which versions there are to choose from. */
+/** Lists the available versions of a package. */
 const madison = (desk: Desk, name: string): string =>
   isPackage(name)
     ? listed(desk)

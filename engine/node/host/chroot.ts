@@ -1,8 +1,8 @@
 /**
- * `chroot /host` in a node's debugger: whoever has all files of a machine below a directory, and its processes and network anyway, may as
- * well be on it.
+ * `chroot /host` in a node debugging Pod. The Pod already shares the host's PID and network namespaces, so this opens a
+ * login session on the machine.
  *
- * Left out: any other directory.
+ * Left out: any root other than the host filesystem.
  */
 
 import { normalPath } from '../../images/file-tree.ts'

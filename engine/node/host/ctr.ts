@@ -1,10 +1,10 @@
 /**
- * `ctr`: containerd as its makers ask it. What matters to a cluster lies in the namespace `k8s.io`; whoever forgets to name that finds nothing,
- * and no kubelet finds what he brings. It is how an image gets to a machine that no registry serves.
+ * `ctr`, containerd's own client, used to import images without a registry. Kubernetes uses the containerd namespace
+ * `k8s.io`; the kubelet does not see images in any other.
  *
  * Upstream: cmd/ctr of github.com/containerd/containerd/v2
- * Left out: everything but images and what there is to know of containers; removing images; other namespaces, which keep nothing here; the sandboxes' image;
- * platforms other than the machine's, of which most images have some.
+ * Left out: everything except images and container info; removing images; storage in other namespaces; the sandbox
+ * image; platforms other than the machine's.
  */
 
 import type { ImageContent } from '../../images/registry/image-content.ts'
@@ -38,7 +38,7 @@ interface Question {
   readonly isCluster: boolean
   readonly operands: readonly string[]
   readonly isQuiet: boolean
-  /** What was piped into it. */
+  /** The content of stdin. */
   readonly input: string
 }
 
@@ -59,14 +59,12 @@ const tableOf = (rows: readonly (readonly string[])[], minimum: number, padding:
     { minimum, padding },
   )
 
-// ---- images ----
-
 interface Named {
   readonly name: string
   readonly image: ImageOnDisk
 }
 
-/** The kubelet's way to containerd gives each image its digest as a name, too. */
+/** Lists every image reference. The CRI plugin also registers each image under its ID. */
 const namesOn = ({ machine }: Turn): readonly Named[] =>
   sortedValues(machine.images)
     .flatMap((image) => [...image.names, image.imageId].map((name) => ({ name, image })))
@@ -75,7 +73,7 @@ const namesOn = ({ machine }: Turn): readonly Named[] =>
 const INDEX = 'application/vnd.oci.image.index.v1+json'
 const MANIFEST = 'application/vnd.oci.image.manifest.v1+json'
 
-/** Only what somebody built here is for one platform. */
+/** Locally built images have a single-platform manifest; all others have an index. */
 const typeOf = ({ tree }: ImageContent): string => (tree ? MANIFEST : INDEX)
 
 function listImages({ turn, isCluster, isQuiet }: Question): Finished {
@@ -133,9 +131,7 @@ function tagImage({ turn, isCluster, operands: [name = '', ...others] }: Questio
   return { out: others.map((other) => `${other}\n`).join('') }
 }
 
-// ---- containers ----
-
-/** To containerd a sandbox is a container like the others. */
+/** A containerd container. Sandboxes are containers too. */
 interface Contained {
   readonly ID: string
   readonly Labels: object
@@ -165,7 +161,7 @@ function containedOf(turn: Turn, record: PodRecord): readonly Contained[] {
   return [...sandboxes, ...containers]
 }
 
-/** Pod by Pod, each with its sandbox first. */
+/** Lists containers grouped by Pod, sandbox first. */
 const containedIn = ({ turn, isCluster }: Question): readonly Contained[] =>
   isCluster ? recordsIn(turn.machine).flatMap((record) => containedOf(turn, record)) : []
 
@@ -176,7 +172,7 @@ function listContainers(question: Question): Finished {
   return { out: tableOf([['CONTAINER', 'IMAGE', 'RUNTIME'], ...rows], 4, 4) }
 }
 
-/** Unlike crictl it wants the whole id. */
+/** Unlike crictl, this requires the full ID. */
 function tellContainer(question: Question): Finished {
   const [id] = question.operands
   if (!id) return fail('container id must be provided: invalid argument')
@@ -198,9 +194,7 @@ const listNamespaces: Verb = ({ isQuiet }) => ({
       ),
 })
 
-// ---- the command ----
-
-/** Each group has longer and shorter names. */
+/** Command groups with their aliases. */
 const GROUPS: readonly (readonly [names: RegExp, verbs: Readonly<Record<string, Verb>>])[] = [
   [/^(?:images?|i)$/, { ls: listImages, list: listImages, import: importImage, pull: pullImage, tag: tagImage }],
   [/^(?:containers?|c)$/, { ls: listContainers, list: listContainers, info: tellContainer }],
@@ -209,7 +203,7 @@ const GROUPS: readonly (readonly [names: RegExp, verbs: Readonly<Record<string, 
 
 const KNOWN = 'images with ls, import, pull and tag, containers with ls and info, and namespaces ls'
 
-/** Flags that matter to nobody here, but have a word after them. */
+/** Ignored flags that take a value. */
 const WITH_VALUE = /^--?(?:a|address|timeout|connect-timeout|platform|base-name|snapshotter|label|u|user)$/
 
 interface Line {

@@ -1,9 +1,9 @@
 /**
- * The files of a machine as its administrator finds them: a Debian with what `kubeadm join` and Flannel have put there, if they have, and over
- * it what was changed since. Only the changes are kept, until somebody takes away what was there from the start.
+ * The host filesystem: Debian, plus the files written by `kubeadm join` and Flannel. Only changes to this base layer
+ * are stored, until a base file is modified or removed.
  *
  * Upstream: cmd/kubeadm/app/phases/kubelet, kubernetes/release (the packages), flannel-io/flannel
- * Left out: keys and certificates, which say only what they are; /var/lib/containerd.
+ * Left out: real key material (keys and certificates are placeholders); the contents of /var/lib/containerd.
  */
 
 import { directory, type FileNode, type Files, noFiles, textFile, withText } from '../../images/file-tree.ts'
@@ -26,10 +26,10 @@ export const AUTHORITY = '/etc/kubernetes/pki/ca.crt'
 export const NETWORK_CONFIG = '/etc/cni/net.d'
 export const CONTAINERD_CONFIG = '/etc/containerd/config.toml'
 
-/** What the kubelet shows of itself, and renews. */
+/** The kubelet's client certificate and key. */
 export const CLIENT = '/var/lib/kubelet/pki/kubelet-client-current.pem'
 
-/** How a kubelet writes down where it got its certificate. */
+/** The kubeconfig that the kubelet writes after TLS bootstrapping. */
 export const kubeconfigOf = (server: string, authority: string): string => `apiVersion: v1
 clusters:
 - cluster:
@@ -72,10 +72,10 @@ const FLANNEL = `{
 }
 `
 
-/** What the container runs that holds a Pod's network. */
+/** The pause image, which holds a Pod's network namespace. */
 export const SANDBOX_IMAGE = 'registry.k8s.io/pause:3.10.2'
 
-/** As containerd tells them, but for the driver of control groups, which every guide has one change. */
+/** containerd's default configuration. Installation guides change `SystemdCgroup` to true. */
 export const RUNTIME_SETTINGS = `version = 3
 
 [plugins.'io.containerd.cri.v1.images'.pinned_images]
@@ -96,14 +96,14 @@ export const KUBELET_UNIT = `${UNIT}/kubelet.service`
 export const KUBELET_DROP_IN = `${KUBELET_UNIT}.d/10-kubeadm.conf`
 export const CONTAINERD_UNIT = `${UNIT}/containerd.service`
 
-/** What kubeadm tells the kubelet. */
+/** The kubelet configuration files that kubeadm writes. */
 export const KUBELET_SETTINGS: Readonly<Record<string, string>> = {
   [KUBELET_CONFIG]: kubeletConfiguration(RUNTIME_ENDPOINT),
   '/var/lib/kubelet/instance-config.yaml': `containerRuntimeEndpoint: "${RUNTIME_ENDPOINT}"\n`,
   '/var/lib/kubelet/kubeadm-flags.env': 'KUBELET_KUBEADM_ARGS=""\n',
 }
 
-/** What `kubeadm join` leaves, and the kubelet after it. */
+/** The files present after `kubeadm join`. */
 const JOINED: Readonly<Record<string, string>> = {
   ...KUBELET_SETTINGS,
   '/var/lib/kubelet/pki/kubelet.crt': certificate('the kubelet, for those who ask it'),
@@ -112,7 +112,7 @@ const JOINED: Readonly<Record<string, string>> = {
   [`${NETWORK_CONFIG}/10-flannel.conflist`]: FLANNEL,
 }
 
-/** What came with the system, and the packages that somebody installed. */
+/** The files of the base system and the installed packages. */
 const INSTALLED: Readonly<Record<string, string>> = {
   ...installedTexts(LATEST),
   [CONTAINERD_CONFIG]: CONTAINERD,
@@ -165,7 +165,7 @@ WantedBy=multi-user.target
 `,
 }
 
-/** Programs that an administrator reaches for. Those that are not modelled say so. */
+/** The programs on the host. Those that are not simulated print a notice. */
 const PROGRAMS =
   'apt-cache apt-mark systemctl journalctl crictl ctr nerdctl runc kubelet kubeadm kubectl containerd gpg hostnamectl lsmod modprobe swapoff swapon runsc containerd-shim-runsc-v1 etcdctl etcdutl hexdump openssl curl wget ping traceroute ip bridge ss ps top free uptime kill pidof pgrep pkill netstat ifconfig arp route nc dig nslookup sysctl iptables iptables-save nft ipvsadm ipset conntrack socat jq lsb_release lsblk mount umount vi vim nano less time watch reboot shutdown poweroff useradd passwd sudo su exit'
 
@@ -174,10 +174,10 @@ const DIRECTORIES =
 
 const PLUGINS = '/opt/cni/bin'
 
-/** What the runtime starts to plug a pod in, in the order in which it is missed. */
+/** The CNI plugins that set up a Pod's network, in invocation order. */
 const NETWORK_PLUGINS = ['loopback', 'flannel', 'bridge', 'host-local', 'portmap']
 
-/** What no machine has for itself. */
+/** Builds the files that all machines share. */
 function commonFiles(texts: Readonly<Record<string, string>>): Files {
   let files = imageFiles({ shell: 'debian', tools: PROGRAMS.split(' ') })
   files = deleteSorted(files, '/dev/termination-log')
@@ -190,7 +190,7 @@ function commonFiles(texts: Readonly<Record<string, string>>): Files {
 const hostsOf = (name: string, { address }: MachineIdentity): string =>
   `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${address}\t${name}\n`
 
-/** What a machine has that nobody has touched yet. */
+/** Builds the base layer of a machine, memoized per identity. */
 function untouched(texts: Readonly<Record<string, string>>) {
   let common: Files | undefined
   return rememberedWhile((identity: MachineIdentity, name: string): Files => {
@@ -209,7 +209,7 @@ const [joined, onBareMachine] = [untouched({ ...INSTALLED, ...JOINED }), untouch
 
 const YEAR = 365
 
-/** A kubelet shows by this which node it is. */
+/** The client certificate that identifies a kubelet as its Node. */
 function clientOf(name: string): string {
   const key = utf8Bytes(`key of ${name}`)
   const who = { commonName: `system:node:${name}`, organization: 'system:nodes', issuer: 'kubernetes' }
@@ -222,7 +222,7 @@ const onNode = rememberedWhile(
 
 const installedOn = ({ name, identity, bare }: Machine): Files => (bare ? onBareMachine : onNode)(identity, name)
 
-/** Whether the files that are kept are all there are. */
+/** Whether `machine.files` is the complete filesystem rather than an overlay on the base layer. */
 const isWhole = ({ files }: Machine): boolean => hasSorted(files, '')
 
 const isWithin = (path: string, top: string): boolean => path === top || path.startsWith(`${top}/`)
@@ -230,7 +230,7 @@ const isWithin = (path: string, top: string): boolean => path === top || path.st
 export const fileOn = (machine: Machine, path: string): FileNode | undefined =>
   getSorted(machine.files, path) ?? (isWhole(machine) ? undefined : getSorted(installedOn(machine), path))
 
-/** Why a pod cannot be plugged in, in the words of the runtime; undefined while all programs for it are there. */
+/** Returns the runtime's error for a missing CNI plugin, or undefined if all are installed. */
 export function pluginProblem(machine: Machine): string | undefined {
   const missing = NETWORK_PLUGINS.find((name) => !fileOn(machine, `${PLUGINS}/${name}`))
   if (missing === undefined) return undefined
@@ -239,7 +239,7 @@ export function pluginProblem(machine: Machine): string | undefined {
   return `plugin type="${isAsked ? 'flannel' : missing}" failed (add): ${isAsked ? 'failed to delegate add: ' : ''}${why}`
 }
 
-/** Sets the nodes below a path of one tree into another, with paths that begin there. */
+/** Copies the subtree at `path` into `files`, with paths relative to it. */
 function putBelow(files: Files, from: Files, path: string): Files {
   let all = files
   visitSorted(
@@ -251,7 +251,7 @@ function putBelow(files: Files, from: Files, path: string): Files {
   return all
 }
 
-/** Only what lies below a path of the machine, as if that were the root. */
+/** Returns the subtree at `path` as a filesystem of its own. */
 export function filesBelow(machine: Machine, path: string): Files {
   const first = isWhole(machine)
     ? noFiles
@@ -263,7 +263,7 @@ export function filesBelow(machine: Machine, path: string): Files {
 
 const all = (machine: Machine): Files => setSorted(filesBelow(machine, ''), '', directory())
 
-/** The machine's files with everything below a path replaced. */
+/** Returns the machine's files with the subtree at `path` replaced. */
 export function withPart(machine: Machine, path: string, part: Files): Files {
   const touches =
     !isWhole(machine) && sortedKeys(installedOn(machine), path, `${path}/\uffff`).some((key) => isWithin(key, path))

@@ -1,9 +1,10 @@
 /**
- * `journalctl`: what the machine's services said. Nothing is written down while nobody reads: lines follow from what happened to the
- * services, and from how the pods of the machine are.
+ * `journalctl`. No journal is stored: entries are derived on demand from the service history and the current state of
+ * the Pods.
  *
- * Upstream: systemd 252, the kubelet's own messages at its usual verbosity
- * Left out: most lines of a start that say nothing to an administrator, lines about pods that are gone, the versions of earlier starts, other units than these two.
+ * Upstream: systemd 252, the kubelet's messages at default verbosity
+ * Left out: most startup lines, lines about deleted Pods, the versions of earlier starts, units other than kubelet and
+ * containerd.
  */
 
 import { LATEST } from '../../images/registry/releases.ts'
@@ -32,11 +33,11 @@ export const TITLES: Readonly<Record<ServiceName, string>> = {
   containerd: 'containerd.service - containerd container runtime',
 }
 
-/** Every start has a number of its own. */
+/** Derives a PID from the start time of a service. */
 export const pidAt = (service: ServiceName, at: Millis): number =>
   (service === 'kubelet' ? 812 : 640) + (Math.floor(at / 1000) % 30_000)
 
-/** The number of the process that runs, or ran last. */
+/** The PID of the current or most recent process. */
 export function lastPid(machine: Machine, name: ServiceName): number {
   const starts = servicesOf(machine).history.filter(({ service, became }) => service === name && became !== 'stopped')
   return pidAt(name, starts.at(-1)?.at ?? 0)
@@ -107,7 +108,7 @@ const unregistered = (name: string, why: string): readonly Said[] => {
   ]
 }
 
-/** A start that lasts. */
+/** The entries for a successful start. */
 function started(machine: Machine, { at, service }: ServiceEvent): readonly JournalLine[] {
   const pid = pidAt(service, at)
   const told = bySystemd(at, `Started ${TITLES[service]}.`)
@@ -141,7 +142,7 @@ function failure(machine: Machine, service: ServiceName, at: Millis, why: string
   return [began, ...[...late, said].map((one) => kubeletLine(at, pid, one)), ...ending(service, at + 340)]
 }
 
-/** One start after another that comes to the same end. Of very many the last are told. */
+/** The entries for a restart loop, limited to the last 100 restarts. */
 function failing(machine: Machine, { at, service, why = '' }: ServiceEvent, until: Millis): readonly JournalLine[] {
   const count = Math.floor((until - at) / RESTARTED_AFTER)
   const first = Math.max(0, count - 100)
@@ -151,8 +152,6 @@ function failing(machine: Machine, { at, service, why = '' }: ServiceEvent, unti
     return [...(restart > 0 ? [bySystemd(begins, scheduled)] : []), ...failure(machine, service, begins, why)]
   })
 }
-
-// ---- how its pods are ----
 
 const keyOf = ({ pod }: PodRecord): string => `${pod.metadata.namespace}/${pod.metadata.name}`
 
@@ -164,7 +163,7 @@ function trouble(record: PodRecord, [container, { reason, message }]: readonly [
   return `"Error syncing pod, skipping" err=${goQuote(why)} ${aboutPod(record)}`
 }
 
-/** What the kubelet last had to say of each pod. */
+/** The kubelet's most recent entries about a Pod. */
 function ofPod(machine: Machine, record: PodRecord): readonly JournalLine[] {
   const pid = pidAt('kubelet', machine.kubelet.startedAt)
   const begun = Math.max(0, ...record.runtime.containers.map(({ startedAt }) => startedAt))
@@ -186,7 +185,7 @@ function ofPod(machine: Machine, record: PodRecord): readonly JournalLine[] {
   ]
 }
 
-/** It reads its manifests again and again, and complains each time; told are the last. */
+/** The kubelet logs an invalid static Pod manifest on every read. Only the latest entries are shown. */
 function ofManifests(turn: Turn): readonly JournalLine[] {
   const { machine, at } = turn
   const { startedAt } = machine.kubelet
@@ -220,7 +219,7 @@ function ofRunningKubelet(turn: Turn): readonly JournalLine[] {
   return [...recordsIn(machine).flatMap((record) => ofPod(machine, record)), ...ofManifests(turn), ...ofNode(machine)]
 }
 
-/** Everything that some of the services said, oldest first. */
+/** All entries of the given services, oldest first. */
 export function journalOf(turn: Turn, wanted: readonly ServiceName[]): readonly JournalLine[] {
   const { history } = servicesOf(turn.machine)
   const lines = wanted.flatMap((name) => {
@@ -236,8 +235,6 @@ export function journalOf(turn: Turn, wanted: readonly ServiceName[]): readonly 
 
 export const lineText = (machine: Machine, { at, from, text }: JournalLine): string =>
   `${stamp(at)} ${machine.name} ${from}: ${text}\n`
-
-// ---- the command ----
 
 interface Wish {
   readonly units: readonly ServiceName[]
@@ -287,7 +284,7 @@ const FLAGS: Readonly<Record<string, string>> = {
 
 const WITH_VALUE = 'unSo'
 
-/** Letters with their values, in whichever way they were written. */
+/** Parses flags into a map from short name to values. */
 function flagsIn(argv: readonly string[]): ReadonlyMap<string, readonly string[]> | string {
   const found = new Map<string, readonly string[]>()
   for (let at = 1; at < argv.length; at++) {
@@ -335,10 +332,10 @@ function textOf({ turn }: ReturnType<NodeHost['kernel']>, wish: Wish): string {
   return ordered.map((line) => (wish.isBare ? `${line.text}\n` : lineText(turn.machine, line))).join('')
 }
 
-/** How often whoever follows looks. */
+/** The polling interval of --follow. */
 const PERIOD = seconds(1)
 
-/** `told`: up to when lines were shown. */
+/** In the state, `told` is the time up to which entries were printed. */
 export const journalctl = (host: NodeHost): Command<{ readonly told: Millis }> => ({
   run: (state, input, command: CommandHost): readonly [{ readonly told: Millis }, CommandOutput] => {
     const now = command.now()

@@ -1,6 +1,6 @@
 /**
- * How kubelets are configured that kubeadm sets up: the same text lies on each machine, where it also says which container runtime is there,
- * and in the cluster for machines that join later.
+ * The KubeletConfiguration that kubeadm writes to each machine, with the runtime endpoint, and to the kubelet-config
+ * ConfigMap for nodes that join later.
  *
  * Upstream: cmd/kubeadm/app/componentconfigs/kubelet.go
  */

@@ -1,9 +1,9 @@
 /**
- * Why a kubelet ends right after it was started, in its own words: its configuration cannot be read, a file that it names is not there, or
- * nobody answers at the container runtime's socket. One that cannot reach the API server runs on, and nobody hears of it.
+ * Kubelet startup errors: unreadable configuration, a missing file, or an unreachable CRI socket. A kubelet that cannot
+ * reach the API server keeps running, unregistered.
  *
  * Upstream: cmd/kubelet/app/server.go, pkg/kubelet/kubeletconfig/configfiles
- * Left out: fields of other types than those that people change, values that are out of range, the flags in /var/lib/kubelet.
+ * Left out: type checks of rarely edited fields, range checks, the flags in /var/lib/kubelet.
  */
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
@@ -89,7 +89,7 @@ function runProblem(machine: Machine, config: TreeMap, hasRuntime: boolean): str
   return hasRuntime && SOCKETS.has(endpoint) ? undefined : noRuntimeAt(endpoint)
 }
 
-/** Undefined: it stays. */
+/** Returns the error that makes the kubelet exit, or undefined if it starts. */
 export function kubeletProblem(machine: Machine, hasRuntime: boolean): string | undefined {
   const text = textOf(machine, KUBELET_CONFIG)
   const unread = configProblem(text)
@@ -101,11 +101,11 @@ export function kubeletProblem(machine: Machine, hasRuntime: boolean): string | 
 
 const SERVER = `${SERVER_HOST}:${SERVER_PORT}`
 
-/** A machine of the control plane has an API server of its own. */
+/** A control plane node may use its local API server. */
 const ownServer = (machine: Machine): string | undefined =>
   fileOn(machine, '/etc/kubernetes/manifests/kube-apiserver.yaml') && `${machine.identity.address}:${SERVER_PORT}`
 
-/** What a kubelet hears where it believes the API server to be, if that is elsewhere. */
+/** Returns the dial error if the kubelet's kubeconfig has the wrong API server address. */
 export function serverProblem(machine: Machine): string | undefined {
   const address = /^\s*server: *"?(?:https?:\/\/)?([^\s"/]+)/m.exec(textOf(machine, KUBECONFIG) ?? '')?.[1]
   if (address === SERVER || (address !== undefined && address === ownServer(machine))) return undefined

@@ -1,5 +1,5 @@
 /**
- * What the network of a machine has written down there: Flannel, which range is the machine's, and host-local, which addresses of it are given.
+ * CNI state on the host filesystem: Flannel's subnet.env and the IP allocations of the host-local IPAM plugin.
  *
  * Upstream: flannel-io/flannel, containernetworking/plugins/plugins/ipam/host-local
  */
@@ -12,12 +12,12 @@ import { ADDRESSES } from '../network/ip-command.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
 import type { Turn } from '../turn.ts'
 
-/** Nobody sees these as mounts of their own. */
+/** A mount that is hidden from mount listings. */
 const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
 
 const filesOf = (texts: Readonly<Record<string, string>>): Files => Object.entries(texts).reduce(withText, noFiles)
 
-/** A file for each address, with the sandbox that has it. */
+/** One file per allocated IP address, containing the sandbox ID. */
 function givenAddresses(turn: Turn): Files {
   const { machine } = turn
   const { pods, lastReserved = '' } = machine.network

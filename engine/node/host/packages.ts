@@ -1,9 +1,9 @@
 /**
- * What is installed of Kubernetes on a machine, as dpkg keeps it, and from which series apt may take more. Programs are of the version that is
- * written there; a kubelet that runs stays what it was until it is started again.
+ * The dpkg status and apt lists of the Kubernetes packages. Programs report the version recorded here; a running
+ * kubelet keeps its version until it restarts.
  *
  * Upstream: pkgs.k8s.io, dpkg 1.21
- * Left out: cri-tools, kubernetes-cni and all packages of Debian.
+ * Left out: cri-tools, kubernetes-cni and all Debian packages.
  */
 
 import { ALL_SERIES, LATEST, releasesIn, seriesOf } from '../../images/registry/releases.ts'
@@ -29,13 +29,13 @@ export const isPackage = (name: string): name is PackageName => Object.hasOwn(AB
 export interface Installed {
   /** `v1.36.3` */
   readonly version: string
-  /** Not to be changed by accident. */
+  /** Set by `apt-mark hold`. */
   readonly isHeld: boolean
 }
 
 export type Packages = Readonly<Record<PackageName, Installed>>
 
-/** `1.36.3-1.1`, as the package is called. */
+/** The Debian package version, such as `1.36.3-1.1`. */
 export const packageVersion = (version: string): string => `${version.slice(1)}-1.1`
 
 const stanza = (name: PackageName, { version, isHeld }: Installed): string =>
@@ -53,7 +53,7 @@ Homepage: https://kubernetes.io
 export const statusText = (packages: Packages): string =>
   PACKAGES.map((name) => stanza(name, packages[name])).join('\n')
 
-/** Undefined where somebody took it out of the file. */
+/** Returns undefined if the package is missing from the status file. */
 function installedIn(text: string, name: PackageName): Installed | undefined {
   const found = text.split('\n\n').find((part) => part.startsWith(`Package: ${name}\n`))
   const version = /^Version: (\d+\.\d+\.\d+)/m.exec(found ?? '')?.[1]
@@ -65,13 +65,10 @@ export const packagesIn = (text: string): Packages =>
     PACKAGES.map((name) => [name, installedIn(text, name) ?? { version: LATEST, isHeld: false }]),
   ) as Packages
 
-/** The version of a program on the machine whose files these are. */
 export function installedVersion(files: ShellFiles, name: PackageName): string {
   const text = files.read(STATUS)
   return packagesIn(isFileFailure(text) ? '' : text)[name].version
 }
-
-// ---- where they come from ----
 
 export const repositoryOf = (series: string): string => `https://pkgs.k8s.io/core:/stable:/v${series}/deb/`
 
@@ -80,11 +77,11 @@ export const listText = (series: readonly string[]): string =>
     series.flatMap(releasesIn).map((version) => `Package: ${name}\nVersion: ${packageVersion(version)}\n`),
   ).join('\n')
 
-/** Of which series one has heard since the last `apt-get update`. */
+/** The minor versions fetched by the last `apt-get update`. */
 export const listedSeries = (text: string): readonly string[] =>
   ALL_SERIES.filter((series) => text.includes(`\nVersion: ${series}.`))
 
-/** What a machine has on which somebody installed this release. */
+/** The dpkg and apt files of a machine with this release installed. */
 export function installedTexts(version: string): Readonly<Record<string, string>> {
   const series = seriesOf(version)
   const one: Installed = { version, isHeld: true }

@@ -1,5 +1,5 @@
 /**
- * What containers have printed, as it lies on the machine: for whoever has no API server to ask.
+ * Container log files under /var/log/pods, and their symlinks in /var/log/containers.
  *
  * Upstream: pkg/kubelet/kuberuntime/logs, containerd's CRI plugin
  */
@@ -19,7 +19,7 @@ export function logPath({ pod }: PodRecord, { name, attempt }: ContainerRecord):
   return `${PODS}/${namespace}_${podName}_${uid}/${name}/${attempt}.log`
 }
 
-/** Nobody sees these as mounts of their own. */
+/** A mount that is hidden from mount listings. */
 const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
 
 export function logMounts({ machine }: Turn): readonly Mount[] {

@@ -1,10 +1,9 @@
 /**
- * What containerd hands to runc for a container: where its control group lies, and what requests and limits have become there. Here one sees
- * what a Pod's class of service is good for.
+ * The OCI runtime spec that containerd passes to runc: the cgroup path and the settings derived from requests, limits
+ * and the QoS class.
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, containerd's internal/cri/opts
- * Left out: all of the specification but the score for want of memory, the control group and its resources; limits that a container has only
- * through its Pod.
+ * Left out: all fields except the OOM score, the cgroup path and resources; limits inherited from pod-level resources.
  */
 
 import { amountOf } from '../../api/quantity-units.ts'
@@ -18,7 +17,7 @@ import type { ContainerRecord } from '../runtime/runtime.ts'
 import type { Machine } from '../slice.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
 
-/** Guaranteed Pods lie right below all Pods, the others below their class. */
+/** Guaranteed Pods are directly under kubepods; the others are under their QoS class. */
 function groupsOf(pod: Pod): readonly string[] {
   const quality = qualityOfService(pod)
   return ['kubepods', ...(quality === 'Guaranteed' ? [] : [quality.toLowerCase()]), `pod${pod.metadata.uid}`]
@@ -27,14 +26,14 @@ function groupsOf(pod: Pod): readonly string[] {
 const isBySystemd = (machine: Machine): boolean =>
   /^\s*SystemdCgroup\s*=\s*true/m.test(fileOn(machine, CONTAINERD_CONFIG)?.text ?? '')
 
-/** For systemd a dash leads a level down, so those of a uid are written otherwise. */
+/** In systemd slice names a dash separates levels, so dashes in a UID become underscores. */
 function controlGroupOf(machine: Machine, pod: Pod, id: string): string {
   const groups = groupsOf(pod)
   if (!isBySystemd(machine)) return `/${groups.join('/')}/${id}`
   return `${groups.map((group) => group.replaceAll('-', '_')).join('-')}.slice:cri-containerd:${id}`
 }
 
-/** What is not limited is not named. Nothing may be swapped: `swap` counts the memory, too. */
+/** Unlimited resources are omitted. `swap` includes memory, so setting it to the limit disables swap. */
 function limitsOf(resources: NonNullable<Container['resources']>) {
   const bytes = amountOf(resources.limits?.memory)
   const quota = quotaOf(resources)
@@ -58,7 +57,7 @@ export function containerSpec(machine: Machine, record: PodRecord, { id, name }:
 export const sandboxSpec = (machine: Machine, pod: Pod, id: string): object =>
   specOf(SANDBOX_OOM_SCORE, controlGroupOf(machine, pod, id), { cpu: { shares: FEWEST_SHARES } })
 
-/** By these the kubelet knows what is whose. A sandbox has no name. */
+/** The CRI labels that map a container or sandbox to its Pod. A sandbox has no container name. */
 export const runtimeLabels = ({ metadata }: Pod, container?: string) => ({
   ...(container !== undefined && { 'io.kubernetes.container.name': container }),
   'io.kubernetes.pod.name': metadata.name,

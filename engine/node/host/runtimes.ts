@@ -1,9 +1,10 @@
 /**
- * Runtimes that an administrator puts beside runc, for Pods that are to share less with their machine. containerd reads of them when it
- * starts, and looks for the program of one when a Pod asks for it. gVisor's programs lie on every machine here; only nobody has told containerd.
+ * Runtime handlers for RuntimeClass. containerd reads them from its configuration at startup and looks up the shim when
+ * a Pod uses one. gVisor is installed on every machine but not configured.
  *
  * Upstream: containerd's CRI plugin (GetSandboxRuntime) and core/runtime/v2/shim_manager.go
- * Left out: options of a runtime, and that the Node tells of it in status.runtimeHandlers; of gVisor, all but the name and the messages of its kernel.
+ * Left out: runtime options; the Node's status.runtimeHandlers; gVisor's behavior, except for its kernel name and
+ * messages.
  */
 import type { Pod, RuntimeClass } from '../../api/types.generated.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
@@ -11,17 +12,17 @@ import type { Machine } from '../slice.ts'
 import type { Turn } from '../turn.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
 
-/** What each is made of (`io.containerd.runsc.v1`), by the name that a RuntimeClass calls its handler. */
+/** Runtime types, such as `io.containerd.runsc.v1`, by handler name. */
 export type Runtimes = Readonly<Record<string, string>>
 
 const RUNC = 'io.containerd.runc.v2'
 const GVISOR = 'io.containerd.runsc.v1'
 
-/** The section's name in the two versions of the file; each ignores the other's. */
+/** The name of the CRI plugin's section, which depends on the configuration version. */
 const pluginIn = (text: string): string =>
   /^\s*version\s*=\s*3/m.test(text) ? 'io.containerd.cri.v1.runtime' : 'io.containerd.grpc.v1.cri'
 
-/** What containerd finds in its configuration. */
+/** Parses the runtime handlers in containerd's configuration. */
 export function runtimesIn(machine: Machine): Runtimes {
   const text = fileOn(machine, CONTAINERD_CONFIG)?.text ?? ''
   const name = pluginIn(text)
@@ -45,7 +46,7 @@ const handlerOf = ({ at }: Turn, { spec }: Pod): string =>
 const typeFor = (turn: Turn, pod: Pod): string | undefined =>
   turn.machine.services?.containerd.runtimes?.[handlerOf(turn, pod)]
 
-/** Why there is no sandbox for a Pod with a runtime class, in the words of containerd. */
+/** Returns containerd's error if the Pod's runtime handler is unconfigured or not installed. */
 export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | undefined {
   const handler = handlerOf(turn, pod)
   if (handler === 'runc' || turn.machine.isStandIn) return undefined
@@ -58,9 +59,8 @@ export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | 
   return `failed to start sandbox "${id}": failed to create containerd task: failed to start shim: failed to resolve runtime path: ${why}`
 }
 
-/** What its containers are made with: `io.containerd.runc.v2`, unless its class says otherwise. */
+/** The runtime type of a Pod's containers. Defaults to runc. */
 export const runtimeTypeOf = (turn: Turn, pod: Pod): string =>
   (pod.spec.runtimeClassName !== undefined && typeFor(turn, pod)) || RUNC
 
-/** Whether its containers talk to a kernel of their own instead of the machine's. */
 export const isInGvisor = (turn: Turn, pod: Pod): boolean => runtimeTypeOf(turn, pod) === GVISOR

@@ -1,6 +1,6 @@
 /**
- * The services of a machine that an administrator may start and stop, as systemd keeps them. A machine whose services nobody ever touched
- * keeps nothing of it: they run, and have done so since it was switched on.
+ * The systemd state of the kubelet and containerd. It is stored only after the first change; until then both have been
+ * running since boot.
  */
 import type { Millis } from '../../std/time.ts'
 import type { Machine } from '../slice.ts'
@@ -9,23 +9,22 @@ import type { Runtimes } from './runtimes.ts'
 export type ServiceName = 'kubelet' | 'containerd'
 
 export interface Service {
-  /** Whether it is started with the machine. */
+  /** Whether the service starts at boot. */
   readonly enabled: boolean
-  /** Whether it is to run. */
+  /** Whether the service should be running. */
   readonly wanted: boolean
-  /** Since when it runs or not, or fails. */
+  /** The time of the last state change. */
   readonly since: Millis
-  /** Why it ends right after each start. It is started again every ten seconds. */
+  /** The error that makes the service exit at startup. systemd restarts it every ten seconds. */
   readonly problem?: string
-  /** It runs, and nobody answers where it looks for the API server. */
+  /** The dial error of a running kubelet that cannot reach the API server. */
   readonly deaf?: string
-  /** It runs, and waits for the certificate that it asked for under this name. */
+  /** The name of the CertificateSigningRequest that a bootstrapping kubelet is waiting for. */
   readonly asked?: string
-  /** The runtimes that containerd knew of when it started, if anybody has told it since the machine was set up. */
+  /** The runtime handlers that containerd read at its last start. */
   readonly runtimes?: Runtimes
 }
 
-/** What happened to a service. */
 export interface ServiceEvent {
   readonly at: Millis
   readonly service: ServiceName
@@ -34,7 +33,7 @@ export interface ServiceEvent {
 }
 
 export interface Services extends Readonly<Record<ServiceName, Service>> {
-  /** Another boot has begun when the machine has another. */
+  /** Detects a reboot when compared with the machine's boot ID. */
   readonly bootId: string
   /** Oldest first. */
   readonly history: readonly ServiceEvent[]
@@ -55,7 +54,6 @@ export function servicesOf({ services, identity, kubelet, bare }: Machine): Serv
 
 export const isUp = ({ wanted, problem }: Service): boolean => wanted && problem === undefined
 
-/** As much as a journal remembers. */
 const MOST_EVENTS = 200
 
 export const withService = (
@@ -74,5 +72,5 @@ export const withService = (
   }),
 })
 
-/** How long systemd waits before it starts a kubelet again. */
+/** The RestartSec of the kubelet unit. */
 export const RESTARTED_AFTER: Millis = 10_000

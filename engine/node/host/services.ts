@@ -1,9 +1,10 @@
 /**
- * What becomes of a machine when somebody stops one of its services or changes what it goes by. Without its kubelet a node is not heard of
- * any more; without its runtime or its network's configuration the kubelet says so itself. Containers run on in any case.
+ * Starts and stops the kubelet and containerd, and reacts to configuration changes. Without its kubelet a Node stops
+ * reporting; without a runtime or CNI configuration the kubelet reports NotReady. Containers keep running in either
+ * case.
  *
  * Upstream: systemd, pkg/kubelet/{runtime.go,kubelet_node_status.go}
- * Left out: that a kubelet which cannot reach the API server still looks after its pods.
+ * Left out: a kubelet that cannot reach the API server does not manage its Pods here.
  */
 
 import { sortedKeys } from '../../std/sorted.ts'
@@ -54,9 +55,7 @@ const withKubelet = (turn: Turn, change: Partial<Kubelet>): void => {
   turn.machine = { ...turn.machine, kubelet: { ...turn.machine.kubelet, ...change } }
 }
 
-// ---- the kubelet ----
-
-/** A kubelet is about to begin: whether it will, by what it finds on its machine. */
+/** Runs the kubelet's startup checks, updates its unit, and returns whether it can proceed. */
 export function mayBegin(turn: Turn): boolean {
   startWithMachine(turn)
   const kubelet = serviceOf(turn, 'kubelet')
@@ -80,7 +79,7 @@ export function mayBegin(turn: Turn): boolean {
   return deaf === undefined
 }
 
-/** It has a token and no certificate yet: it asks, and looks every second whether it was given one. */
+/** TLS bootstrapping: requests a client certificate and polls for it every second. */
 function askForCertificate(turn: Turn, { asked }: Service): void {
   const name = bootstrap(turn, asked)
   if (asked === undefined) become(turn, 'kubelet', { asked: name }, 'started')
@@ -88,7 +87,7 @@ function askForCertificate(turn: Turn, { asked }: Service): void {
   after(turn, seconds(1), { type: 'kubelet/started' })
 }
 
-/** After a boot those run that are enabled. */
+/** Starts the enabled services after a reboot. */
 function startWithMachine(turn: Turn): void {
   const { bootId } = turn.machine.identity
   const services = servicesOf(turn.machine)
@@ -114,15 +113,13 @@ function startKubelet(turn: Turn): void {
   kubeletStarted(turn)
 }
 
-/** What made it fail may have gone; systemd finds out when it starts it the next time. */
+/** Schedules systemd's next restart of a failing kubelet, because the cause may have been fixed. */
 function retryKubelet(turn: Turn): void {
   const { problem, since } = serviceOf(turn, 'kubelet')
   if (problem === undefined) return
   const wait = RESTARTED_AFTER - ((turn.at.now - since) % RESTARTED_AFTER)
   after(turn, wait, { type: 'service/asked', service: 'kubelet', verb: 'retry' })
 }
-
-// ---- the runtime ----
 
 function containerdProblem(machine: Machine): string | undefined {
   const text = fileOn(machine, '/etc/containerd/config.toml')?.text ?? ''
@@ -149,7 +146,7 @@ function startContainerd(turn: Turn): void {
   after(turn, untilLook(turn), { type: 'service/asked', service: 'containerd', verb: 'found' })
 }
 
-/** The kubelet hears of its runtime again, and looks after its pods. */
+/** Reconnects the kubelet to the runtime and resumes its Pods. */
 function findContainerd(turn: Turn): void {
   if (turn.machine.runtimeUp || !isUp(serviceOf(turn, 'containerd'))) return
   turn.machine = { ...turn.machine, runtimeUp: true }
@@ -158,9 +155,9 @@ function findContainerd(turn: Turn): void {
   judgeLater(turn)
 }
 
-// ---- what the kubelet says of its machine ----
-
-/** It looks at its runtime every five seconds, tells how its node is every ten, and gives a silent runtime thirty. */
+/**
+ * The kubelet checks the runtime every 5s, updates the Node status every 10s, and considers the runtime down after 30s.
+ */
 const LOOKS = seconds(5)
 const TELLS = seconds(10)
 const GIVEN_UP = seconds(30)
@@ -170,7 +167,10 @@ const untilNext = ({ machine, at }: Turn, period: number, from = at.now): number
 
 const untilLook = (turn: Turn): number => untilNext(turn, LOOKS)
 
-/** The Node is told after the look that finds a change. `patience`: counted from the last good look. */
+/**
+ * Schedules the Node status update that follows the next runtime check. `timeout` counts from the last successful
+ * check.
+ */
 function judgeLater(turn: Turn, patience = 0): void {
   const { now } = turn.at
   const noticed = now + untilLook(turn) + (patience && patience - LOOKS)
@@ -185,7 +185,7 @@ function complaintOf({ machine }: Turn): string | undefined {
   return hasNetworkConfig(machine) ? undefined : NETWORK_NOT_READY
 }
 
-/** The kubelet tells its Node how it is, where that has changed. */
+/** Updates the Node's Ready condition if it changed. */
 function judge(turn: Turn): void {
   const { running, trouble } = turn.machine.kubelet
   const message = complaintOf(turn)
@@ -194,13 +194,11 @@ function judge(turn: Turn): void {
   tellNode(turn)
 }
 
-/** A pod that needs a network of its own waits for it. */
+/** Delays a Pod that does not use the host network until the CNI is ready. */
 export function waitForNetwork(turn: Turn, pod: PodRecord, message: string): PodRecord {
   recordEvent(turn, pod.pod, 'Warning', 'NetworkNotReady', `network is not ready: ${message}`)
   return finished(turn, pod, seconds(2))
 }
-
-// ---- facts ----
 
 const ASKED: Readonly<Record<ServiceName, Partial<Record<Asked['verb'], (turn: Turn) => void>>>> = {
   kubelet: {
@@ -221,7 +219,7 @@ function onServiceAsked(turn: Turn, { service, verb }: Asked): void {
   } else ASKED[service][verb]?.(turn)
 }
 
-/** Somebody changed files that programs go by: some look at once, others when they are started. */
+/** Handles changed host files. Static Pod manifests apply at once; kubelet settings apply at the next start. */
 function onFilesChanged(turn: Turn): void {
   const hasManifests = turn.machine.manifests !== undefined || filesBelow(turn.machine, MANIFESTS).size > 1
   if (hasManifests && !turn.machine.manifests) turn.machine = { ...turn.machine, manifests: [] }

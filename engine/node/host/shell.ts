@@ -1,9 +1,9 @@
 /**
- * A shell on the machine itself, as `ssh` opens it. It runs like one in a container, with everything that the machine has: its files, its
- * network, its processes, and the rights of root.
+ * An SSH login shell on the host. It runs like a process in a privileged container, with the host's files, network and
+ * processes.
  *
  * Upstream: OpenSSH, Debian's bash
- * Left out: other accounts than root's, what was done at the last login, jobs that outlive their terminal.
+ * Left out: accounts other than root, the last login, jobs that outlive their terminal.
  */
 import type { Pod } from '../../api/types.generated.ts'
 import { fileTree, type Mount, noFiles } from '../../images/file-tree.ts'
@@ -92,7 +92,7 @@ export function onLogin(turn: Turn, fact: Login): void {
   keepRecord(turn, give(turn, waiting, begun.id, { type: 'start' }))
 }
 
-/** What somebody on the machine sees, and may change. */
+/** The host filesystem as a shell sees it. */
 export function treeOfHost(turn: Turn): ContainerTree {
   const files = filesBelow(turn.machine, '')
   const root: Mount = { at: '', files, readOnly: false, fileSystem: 'ext4', source: 'host ' }

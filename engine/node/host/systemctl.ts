@@ -1,9 +1,9 @@
 /**
- * `systemctl`: asks how a service is, and wishes it otherwise. The wish is a fact of the machine that happens a moment later, and the command
- * waits for it.
+ * `systemctl`: queries and controls the kubelet and containerd units. A control command schedules a fact and waits for
+ * it to take effect.
  *
  * Upstream: systemd 252
- * Left out: other units than kubelet.service and containerd.service, how much a service has used, masking.
+ * Left out: other units, resource accounting, masking.
  */
 
 import type { Command, CommandOutput } from '../../shell/command.ts'
@@ -21,7 +21,7 @@ type Answer = CommandOutput & { readonly exit: number }
 interface Wanted {
   readonly verb: string
   readonly units: readonly string[]
-  /** So many lines of the journal. */
+  /** The number of journal lines to show. */
   readonly lines: number
   readonly now: boolean
 }
@@ -47,7 +47,7 @@ const PROGRAMS: Readonly<Record<ServiceName, string>> = {
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
 
-/** `Mon 2026-01-05 09:00:00 UTC`; the cluster's time begins on a Monday. */
+/** Formats `Mon 2026-01-05 09:00:00 UTC`. Simulated time starts on a Monday. */
 function sinceText(at: Millis): string {
   const text = timestamp(at)
   const day = DAYS[(1 + Math.floor((at + 9 * 3_600_000) / 86_400_000)) % 7]
@@ -56,7 +56,7 @@ function sinceText(at: Millis): string {
 
 const ago = (at: Millis, now: Millis): string => `${humanDuration(now - at).replace(/m(?=\d|$)/, 'min ')}`.trimEnd()
 
-/** A service that fails is between two starts most of the time. */
+/** Formats the Active line. A failing service is shown as waiting for its restart. */
 function activity(service: Service, now: Millis): string {
   const { since, problem, wanted } = service
   const last = problem ? now - ((now - since) % RESTARTED_AFTER) : since
@@ -119,7 +119,6 @@ type Verb = Extract<MachineFact, { readonly type: 'service/asked' }>['verb']
 
 const WISHES: readonly string[] = ['start', 'stop', 'restart', 'enable', 'disable']
 
-/** Until systemd has done it. */
 const DONE_AFTER: Millis = 300
 
 function wish(host: NodeHost, service: ServiceName, verb: Verb): void {
@@ -166,7 +165,7 @@ function answerFor(host: NodeHost, wanted: Wanted, name: string): CommandOutput 
   return { ...(stderr && { stderr }), wakeAt: host.now() + DONE_AFTER }
 }
 
-/** Several units are answered for one after the other. */
+/** Concatenates the output for several units. The first nonzero exit code wins. */
 const together = (one: CommandOutput, other: CommandOutput): CommandOutput => ({
   ...one,
   ...other,

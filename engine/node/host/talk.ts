@@ -1,4 +1,4 @@
-/** A command that stands for another process of the machine: what is typed goes there, what that prints comes back, until it ends. */
+/** Attaches a command to a session in another process: forwards stdin and relays the output until the session exits. */
 import type { CommandInput, CommandOutput } from '../../shell/command.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import type { Millis } from '../../std/time.ts'
@@ -8,9 +8,9 @@ import { keepRecord, recordOf, type Turn } from '../turn.ts'
 export interface Talk {
   readonly pod: string
   readonly session: string
-  /** So many letters have been shown. */
+  /** The number of characters already relayed from each stream. */
   readonly told: { readonly stdout: number; readonly stderr: number }
-  /** A person sits on this side, and may interrupt what runs on the other. */
+  /** Whether a TTY is attached, so that Ctrl-C is forwarded. */
   readonly terminal: boolean
 }
 
@@ -21,7 +21,7 @@ const PERIOD: Millis = 100
 
 export type Talked = readonly [Talk | null, CommandOutput]
 
-/** What the other side has said since, and how it ended if it has. */
+/** Relays new output, and the exit code if the session has ended. */
 function hear(turn: Turn, talk: Talk): Talked {
   const { pod, session, told } = talk
   const { stdout, stderr, code } = sessionState(turn.machine, pod, session)
@@ -37,7 +37,7 @@ const typedBy = (input: CommandInput): string => {
   return input.type === 'input' ? input.text + (input.end ? END_OF_INPUT : '') : ''
 }
 
-/** What is typed goes to the other side. */
+/** Forwards input to the session, then polls its output. */
 export function goOn(turn: Turn, talk: Talk, input: CommandInput): Talked {
   if (input.type === 'signal' && !talk.terminal) return [null, { exit: 130 }]
   const text = typedBy(input)

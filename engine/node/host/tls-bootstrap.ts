@@ -1,9 +1,9 @@
 /**
- * How a kubelet that joins becomes known: with the token that kubeadm left it asks for a certificate of its own, and when somebody has
- * approved and signed it, goes on as its node.
+ * Kubelet TLS bootstrapping. The kubelet authenticates with the bootstrap token, submits a CertificateSigningRequest,
+ * and switches to its node identity once the certificate is issued.
  *
  * Upstream: pkg/kubelet/certificate/bootstrap
- * Left out: renewing the certificate before it runs out.
+ * Left out: certificate rotation.
  */
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
 import { withText } from '../../images/file-tree.ts'
@@ -52,7 +52,7 @@ function keepCertificate(turn: Turn, certificate: string): void {
   turn.machine = { ...turn.machine, files: written.reduce(withText, turn.machine.files) }
 }
 
-/** Asks, or looks whether there is an answer to what was asked under that name, which it gives back. Empty while nobody listens. */
+/** Creates the CSR, or polls an existing one. Returns its name, which is empty if it could not be created. */
 export function bootstrap(turn: Turn, asked = ''): string {
   if (!asked) {
     const { body } = askAsBootstrapper(turn, ['POST', REQUESTS, requestOf(turn.machine.name)])

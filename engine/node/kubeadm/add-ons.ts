@@ -1,5 +1,5 @@
 /**
- * What kubeadm installs last: CoreDNS, two Pods that would rather not share a machine, and kube-proxy on every node.
+ * The objects of kubeadm's addon phase: CoreDNS and kube-proxy.
  *
  * Upstream: cmd/kubeadm/app/phases/addons
  */
@@ -12,8 +12,6 @@ import { proxyConfiguration } from './proxy-configuration.ts'
 import type { Placed } from './workflow.ts'
 
 const SYSTEM = 'kube-system'
-
-// ---- CoreDNS ----
 
 const RESOURCES: Readonly<Record<string, string>> = {
   ConfigMap: 'configmaps',
@@ -59,7 +57,7 @@ const APART: Draft = {
   },
 }
 
-/** The same as in ready-made clusters, and what those do without. */
+/** The CoreDNS Deployment of preconfigured clusters, plus health ports, a readiness probe and pod anti-affinity. */
 function corednsDeployment(version: string): Draft {
   const { spec, ...others } = deployment as { readonly spec: { readonly template: { readonly spec: Draft } } & Draft }
   const { ports, livenessProbe } = container as { readonly ports: readonly Draft[]; readonly livenessProbe: Draft }
@@ -81,8 +79,6 @@ export const coredns = (version: string): readonly Placed[] => [
   bound('ClusterRoleBinding', 'system:coredns', 'system:coredns', [account('coredns')]),
   { object: corednsDeployment(version), resource: 'deployments', namespace: SYSTEM },
 ]
-
-// ---- kube-proxy ----
 
 const kubeconfigOf = (server: string): string => {
   const context = { cluster: 'default', namespace: 'default', user: 'default' }

@@ -1,6 +1,6 @@
 /**
- * What kubeadm puts below /etc/kubernetes beside the manifests: authorities, the certificates that they vouch for, and kubeconfigs, in which the
- * administrator and the parts of the control plane find the API server and show who they are.
+ * The PKI that kubeadm generates in /etc/kubernetes: certificate authorities, the certificates they sign, and the
+ * kubeconfigs of the administrator and the control plane components.
  *
  * Upstream: cmd/kubeadm/app/phases/{certs,kubeconfig}
  */
@@ -14,22 +14,22 @@ export const PKI = '/etc/kubernetes/pki'
 
 const YEAR = 365
 
-/** Keys say whose they are and since when; nothing is encrypted with them. */
+/** A placeholder key made from its path and creation time. Nothing is encrypted with it. */
 const keyOf = (path: string, from: Millis): readonly number[] => utf8Bytes(`key of ${path} since ${from}`)
 
 export interface Wish {
-  /** Below the directory of certificates. */
+  /** Relative to the PKI directory. */
   readonly path: string
   readonly commonName: string
   readonly organization?: string
   readonly names?: readonly string[]
-  /** Whoever vouches for it; an authority does so itself. */
+  /** The signing CA. Absent for a self-signed CA. */
   readonly issuer?: string
 }
 
 const SERVICE = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'kubernetes.default.svc.cluster.local']
 
-/** In the order in which they are made. */
+/** The certificates in generation order. */
 export const wishesFor = ({ name }: Place): readonly Wish[] => [
   { path: 'ca', commonName: 'kubernetes' },
   { path: 'apiserver', commonName: 'kube-apiserver', names: [name, ...SERVICE], issuer: 'kubernetes' },
@@ -55,19 +55,17 @@ const certificateFor = ({ path, names = [], issuer, ...who }: Wish, from: Millis
 
 export type Texts = Readonly<Record<string, string>>
 
-/** A certificate and its key, by their paths. */
+/** Generates a certificate and its key, keyed by path. */
 export const pairFor = (wish: Wish, now: Millis): Texts => ({
   [`${PKI}/${wish.path}.crt`]: certificateFor(wish, now),
   [`${PKI}/${wish.path}.key`]: pemText('RSA PRIVATE KEY', keyOf(wish.path, now)),
 })
 
-/** With these tokens of service accounts are signed, and looked at. */
+/** The key pair that signs and verifies ServiceAccount tokens. */
 export const accountKeys = (now: Millis): Texts => ({
   [`${PKI}/sa.key`]: pemText('RSA PRIVATE KEY', keyOf('sa', now)),
   [`${PKI}/sa.pub`]: pemText('PUBLIC KEY', keyOf('sa', now)),
 })
-
-// ---- kubeconfigs ----
 
 interface Owner {
   readonly commonName: string
@@ -96,9 +94,9 @@ export const kubeconfigText = (server: string, authority: string, user: string, 
   })
 
 export interface Endpoint {
-  /** Where everybody finds the API server: `https://172.18.0.2:6443` */
+  /** The API server URL, such as `https://172.18.0.2:6443`. */
   readonly server: string
-  /** The certificate of the cluster's authority. */
+  /** The cluster's CA certificate. */
   readonly authority: string
 }
 
@@ -112,7 +110,7 @@ export function kubeconfigFor(name: string, node: string, { server, authority }:
   })
 }
 
-/** Everything at once, by path. */
+/** Generates all certificates, keys and kubeconfigs, keyed by path. */
 export function pkiFor(place: Place, now: Millis): Texts {
   const pairs = Object.assign({}, ...wishesFor(place).map((wish) => pairFor(wish, now))) as Texts
   const endpoint = { server: `https://${place.address}:6443`, authority: pairs[`${PKI}/ca.crt`]! }

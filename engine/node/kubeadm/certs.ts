@@ -1,5 +1,5 @@
 /**
- * `kubeadm certs`: how long the certificates of a control plane still count, and new ones in their place. Authorities stay as they are.
+ * `kubeadm certs check-expiration` and `kubeadm certs renew`. CA certificates are never renewed.
  *
  * Upstream: cmd/kubeadm/app/cmd/certs.go, cmd/kubeadm/app/phases/certs/renewal
  */
@@ -16,7 +16,7 @@ import { askAsAdmin, type Desk, machineName, type Step, textAt, turnOf, write } 
 
 interface Renewed {
   readonly name: string
-  /** Below /etc/kubernetes. */
+  /** Relative to /etc/kubernetes. */
   readonly path: string
   readonly authority: string
   readonly title: string
@@ -58,7 +58,7 @@ const AUTHORITIES: readonly (readonly [name: string, path: string])[] = [
 
 const MAP = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config'
 
-/** What is said first; without an answer kubeadm goes by its defaults. */
+/** Reads the cluster configuration. If that fails, kubeadm uses its defaults. */
 const reading =
   (phase: string): Step =>
   (desk) => {
@@ -72,7 +72,7 @@ const reading =
     return { out }
   }
 
-/** The certificate in a file, or in a kubeconfig. */
+/** Reads a certificate from a PEM file or a kubeconfig. */
 function certificateAt(desk: Desk, path: string): string {
   const text = textAt(desk, `/etc/kubernetes/${path}`) ?? ''
   return path.endsWith('.conf') ? (connectionIn(text, (file) => textAt(desk, file) ?? '').certificate ?? '') : text
@@ -108,7 +108,7 @@ function renew(desk: Desk, { path }: Renewed): void {
   write(desk, { [`/etc/kubernetes/${path}`]: text })
 }
 
-/** By the name under which `certs check-expiration` lists it. */
+/** Renews a certificate by the name that `certs check-expiration` lists. */
 export function renewNamed(desk: Desk, wanted: string): void {
   for (const one of ALL) if (one.name === wanted) renew(desk, one)
 }

@@ -1,4 +1,4 @@
-/** How a cluster was made, as kubeadm has written it down there, and where the machine that asks belongs. */
+/** Reads the ClusterConfiguration from the kubeadm-config ConfigMap, and detects control plane nodes. */
 import type { ConfigMap } from '../../api/types.generated.ts'
 import { treeAt } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
@@ -10,7 +10,7 @@ import { ADMIN, askAs, connectionFrom, type Desk, type Step, type Told } from '.
 
 export const CONFIGURATION = `${SYSTEM}/configmaps/kubeadm-config`
 
-/** Machines of the control plane ask as the administrator, all others as their kubelet. */
+/** Sends a GET with admin.conf on control plane nodes, and with kubelet.conf elsewhere. */
 const ask = (desk: Desk, path: string): Answer =>
   askAs(desk, connectionFrom(desk, ADMIN) ?? connectionFrom(desk, KUBECONFIG) ?? { server: '' }, ['GET', path])
 
@@ -28,7 +28,7 @@ export function wishesIn(text: string): ClusterWishes {
   }
 }
 
-/** `prefix`: the phase in whose name it is read. */
+/** `prefix` is the phase name in the output. */
 export const reading =
   (prefix: string): Step =>
   (desk): Told => {
@@ -42,7 +42,7 @@ export const reading =
     return { out, keeps: { configuration: configMapText(desk, CONFIGURATION, 'ClusterConfiguration') } }
   }
 
-/** Only who has the administrator's paper can change a cluster. */
+/** Fails unless admin.conf is present. */
 export const needsAdmin: Step = (desk) =>
   connectionFrom(desk, ADMIN)
     ? {}

@@ -1,6 +1,5 @@
 /**
- * What makes a machine one of the control plane, the first as well as those that join: certificates, kubeconfigs, manifests, and that what the
- * kubelet starts from them is well.
+ * The steps shared by `init` and `join --control-plane`: certificates, kubeconfigs, health checks and marking the Node.
  *
  * Upstream: cmd/kubeadm/app/phases/{certs,kubeconfig,markcontrolplane}, cmd/kubeadm/app/util/apiclient/wait.go
  */
@@ -17,9 +16,7 @@ export const placeOf = (desk: Desk): Place => ({
   address: turnOf(desk).machine.identity.address,
 })
 
-// ---- certificates ----
-
-/** The API server is found at its machine, and at the balancer if there is one. */
+/** The IP SANs of the serving certificates. The API server's include the load balancer address. */
 const BESIDE: Readonly<Record<string, (place: Place) => readonly string[]>> = {
   apiserver: ({ address }) => [...new Set(['10.96.0.1', address, SERVER_HOST])],
   'etcd/server': ({ address }) => [address, '127.0.0.1', '::1'],
@@ -41,23 +38,19 @@ export function makeCertificate(desk: Desk, wish: Wish): Told {
   return { out: certificateMade(wish, placeOf(desk)), takes: MAKING_KEYS }
 }
 
-// ---- kubeconfigs ----
-
 export const authorityOf = (desk: Desk): string => textAt(desk, `${PKI}/ca.crt`) ?? ''
 
-/** They speak to the API server beside them, everybody else to any. */
+/** These components connect to the local API server instead of the control plane endpoint. */
 const STAYS_HERE: ReadonlySet<string> = new Set(['controller-manager', 'scheduler'])
 
 export const ownServer = (desk: Desk): string => `https://${placeOf(desk).address}:${SERVER_PORT}`
 
-/** `server`: where the control plane as a whole is found. */
+/** `server` is the control plane endpoint. */
 export function writeKubeconfig(desk: Desk, name: string, server: string): Told {
   const endpoint = { server: STAYS_HERE.has(name) ? ownServer(desk) : server, authority: authorityOf(desk) }
   write(desk, { [`/etc/kubernetes/${name}.conf`]: kubeconfigFor(name, machineName(desk), endpoint, desk.now) })
   return { out: `[kubeconfig] Writing "${name}.conf" kubeconfig file\n` }
 }
-
-// ---- manifests ----
 
 export const MANIFESTS = '"/etc/kubernetes/manifests"'
 
@@ -68,8 +61,6 @@ export const MANIFESTS_WRITTEN = [
   ),
   '',
 ].join('\n')
-
-// ---- waiting for what runs from them ----
 
 const HEALTH: Readonly<Record<string, (place: Place) => string>> = {
   'kube-apiserver': ({ address }) => `https://${address}:6443/livez`,
@@ -115,8 +106,6 @@ export const waitingForControlPlane: readonly Step[] = [
   ...['kube-scheduler', 'kube-controller-manager', 'kube-apiserver'].map(healthy),
 ]
 
-// ---- the node ----
-
 const ROLE = 'node-role.kubernetes.io/control-plane'
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
@@ -124,7 +113,7 @@ interface NodeLike {
   readonly spec?: { readonly taints?: readonly { readonly key: string }[] }
 }
 
-/** The kubelet makes the node by itself; until then one waits. */
+/** Labels and taints the Node, once the kubelet has registered it. */
 export const markControlPlane: Step = (desk): Told => {
   const path = `/api/v1/nodes/${machineName(desk)}`
   const { code, body } = askAsAdmin(desk, ['GET', path])

@@ -1,5 +1,6 @@
 /**
- * CoreDNS as kubeadm installs it: two Pods behind the Service kube-dns at 10.96.0.10, and its configuration.
+ * The CoreDNS manifests that kubeadm installs: a two-replica Deployment, the kube-dns Service at 10.96.0.10, and the
+ * Corefile.
  *
  * Upstream: cmd/kubeadm/app/phases/addons/dns/manifests.go
  */
@@ -117,8 +118,7 @@ export const deployment: Draft = {
   },
 }
 
-/** Beside the Pods. */
 export const SURROUNDINGS: readonly Draft[] = [configuration, account, service]
 
-/** To be created in this order. */
+/** In creation order. */
 export const corednsObjects: readonly Draft[] = [...SURROUNDINGS, deployment]

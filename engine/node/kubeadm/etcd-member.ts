@@ -1,6 +1,6 @@
 /**
- * How a machine becomes a member of its cluster's etcd, and ceases to be one. It first only listens, and counts for a majority when it knows
- * what the others know.
+ * Adds a node to the stacked etcd cluster, and removes it. A new member joins as a learner and is promoted to a voter
+ * once it has caught up.
  *
  * Upstream: cmd/kubeadm/app/phases/etcd/local.go, cmd/kubeadm/app/util/etcd
  */
@@ -50,7 +50,7 @@ function askAt(desk: Desk, endpoint: string, path: string, body: object): Answer
 
 const NOBODY: Answer = { error: 'context deadline exceeded' }
 
-/** The first member that answers. */
+/** Tries each etcd endpoint and returns the first response. */
 function askEtcd(desk: Desk, path: 'add' | 'list' | 'promote' | 'remove', body: object = {}): Answer {
   for (const endpoint of endpointsOf(componentPods(desk, 'etcd'))) {
     const answer = askAt(desk, endpoint, path, body)
@@ -70,7 +70,7 @@ export const checkEtcd: Step = (desk) => {
   return error ? { out, fails: `error execution phase check-etcd: etcd cluster is not healthy: ${error}` } : { out }
 }
 
-/** Those who were there before, by whom the new one finds the others. */
+/** Adds this node as a learner. Returns the existing members, for --initial-cluster, or an error message. */
 export function announced(desk: Desk): readonly Place[] | string {
   const answer = askEtcd(desk, 'add', { peerURLs: [peerUrlOf(placeOf(desk))], isLearner: true })
   if (answer.error) return answer.error
@@ -86,7 +86,7 @@ const FAILED = 'error execution phase etcd-join: error creating local etcd stati
 
 export const joiningFailed = (why: string): string => `${FAILED} ${why}`
 
-/** It is asked again and again: the new member has to start, and to hear of everything. */
+/** Promotes the learner, retrying until it has started and caught up. */
 export const promote: Step = (desk): Told => {
   const own = ownIn(desk, askEtcd(desk, 'list'))
   const { error } = own?.isLearner ? askEtcd(desk, 'promote', { ID: own.ID }) : {}
@@ -96,7 +96,7 @@ export const promote: Step = (desk): Told => {
   return { fails: joiningFailed(error ?? 'the etcd member is not started') }
 }
 
-/** Whoever is alone stays: without him there is no cluster. */
+/** Removes this node's member, unless it is the last one. */
 export function leaveEtcd(desk: Desk): void {
   const answer = askEtcd(desk, 'list')
   const own = ownIn(desk, answer)

@@ -1,5 +1,5 @@
 /**
- * The images of which a control plane is made.
+ * The list of control plane images, and pulling them through the CRI.
  *
  * Upstream: cmd/kubeadm/app/images
  */
@@ -30,13 +30,13 @@ export function imagesFor(version: string): readonly string[] {
   ]
 }
 
-/** Why the runtime cannot be asked; undefined when it can. */
+/** Returns the connection error if the container runtime is down. */
 export const runtimeProblem = ({ machine }: Turn): string | undefined =>
   isUp(servicesOf(machine).containerd)
     ? undefined
     : `failed to create new CRI runtime service: ${noRuntimeAt(RUNTIME_ENDPOINT)}`
 
-/** Gets one image onto the machine, which takes its time. */
+/** Pulls one image, and reports how long that takes. */
 export function pullImage(desk: Desk, image: string): Told {
   const turn = turnOf(desk)
   const problem = runtimeProblem(turn)

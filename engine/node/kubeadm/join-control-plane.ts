@@ -1,6 +1,6 @@
 /**
- * What `kubeadm join --control-plane` does beside what every machine does that joins: it brings the cluster's own certificates, writes the same
- * manifests as the first machine, and takes its etcd into the others' company.
+ * The additional phases of `kubeadm join --control-plane`: download the shared certificates, write the static Pod
+ * manifests, and join etcd.
  *
  * Upstream: cmd/kubeadm/app/cmd/phases/join
  */
@@ -28,8 +28,6 @@ export const isLeading = ({ flags }: Desk): boolean => flags.on('control-plane')
 
 const wishesOf = ({ notes }: Desk): ClusterWishes => wishesIn(notes.configuration ?? '')
 
-// ---- whether it may ----
-
 const notReady = (why: string): string => `error execution phase preflight: 
 One or more conditions for hosting a new control plane instance is not satisfied.
 
@@ -44,7 +42,7 @@ Please ensure that:
 const UNSTABLE =
   "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address"
 
-/** Somebody may have brought them by hand. As they are called when they are missing. */
+/** The shared files that can be copied manually, with the names used in error messages. */
 const BROUGHT: Readonly<Record<string, readonly [kind: string, whose: string]>> = {
   'ca.crt': ['certificate', 'CA'],
   'sa.key': ['key', 'service account'],
@@ -67,8 +65,6 @@ const mayLead: Step = (desk) => {
   return why === undefined ? {} : { fails: notReady(why) }
 }
 
-// ---- certificates ----
-
 const bring =
   (askOf: (desk: Desk, ask: Ask) => Answer): Step =>
   (desk) => {
@@ -86,7 +82,7 @@ const bring =
 
 const ownCertificates = (place: Place): readonly Wish[] => wishesFor(place).filter(({ issuer }) => issuer !== undefined)
 
-/** Where one has been brought, too, it is kept. */
+/** Generates a certificate unless one was provided. */
 const certificate =
   (at: number): Step =>
   (desk) => {
@@ -95,8 +91,6 @@ const certificate =
       ? makeCertificate(desk, wish)
       : { out: `[certs] Using the existing "${wish.path}" certificate and key\n` }
   }
-
-// ---- what runs ----
 
 const ETCD = '/etc/kubernetes/manifests/etcd.yaml'
 
@@ -125,11 +119,11 @@ const kubeconfig =
   (desk) =>
     writeKubeconfig(desk, name, serverIn(wishesOf(desk)))
 
-/** Nothing of it concerns a machine that only works. */
+/** Skips the steps on worker nodes. */
 const leading = (steps: readonly Step[]): readonly Step[] =>
   steps.map((step) => (desk) => (isLeading(desk) ? step(desk) : {}))
 
-/** `askOf`: as whoever joins, who is nobody's administrator yet. */
+/** `call` sends requests with the bootstrap token. */
 export const preparing = (askOf: (desk: Desk, ask: Ask) => Answer): readonly Step[] =>
   leading([
     mayLead,

@@ -1,9 +1,10 @@
 /**
- * `kubeadm join`: makes a machine a node of a cluster that it does not know yet. Whoever has the token can read where the cluster is, and that it
- * is the one which gave out the token; the hash says which authority it must have.
+ * `kubeadm join` with token-based discovery. The bootstrap token verifies the signature of the cluster-info ConfigMap,
+ * and the CA certificate hash pins the cluster's CA.
  *
  * Upstream: cmd/kubeadm/app/cmd/join.go, cmd/kubeadm/app/discovery/token
- * Left out: discovery by files and URLs, single phases. A kubelet of the control plane gets its certificate before its own API server is there.
+ * Left out: file and URL discovery, single phases. A control plane kubelet gets its certificate before its local API
+ * server is up.
  */
 import type { ConfigMap, Node } from '../../api/types.generated.ts'
 import { SIGNED, signed } from '../../kinds/core/secret/bootstrap-token.ts'
@@ -55,17 +56,15 @@ const understood: Step = (desk) => {
   return { fails: wrong.length === 1 ? wrong[0]! : `[${wrong.join(', ')}]` }
 }
 
-// ---- discovery ----
-
 const PATIENCE = minutes(5)
 
 const UNKNOWN = "error execution phase preflight: couldn't validate the identity of the API Server: "
 
-/** Tries again for five minutes: a token may just have been made. */
+/** Retries for five minutes, because a new token may not have signed cluster-info yet. */
 const notYet = (desk: Desk, why: string): Told =>
   desk.now - desk.since < PATIENCE ? { takes: seconds(5), again: true } : { fails: `${UNKNOWN}${why}` }
 
-/** Why a cluster is not the one that is meant, though it knows the token. */
+/** Returns an error if the cluster's CA matches none of the pinned hashes. */
 function mistrust({ flags }: Desk, authority: string): string | undefined {
   const pinned = flags.list('discovery-token-ca-cert-hash')
   const hash = hashOfAuthority(authority)
@@ -97,8 +96,6 @@ function known(desk: Desk, text: string): Told {
   return wrong ? { fails: `${UNKNOWN}${wrong}` } : { keeps: { server: cluster('server'), authority } }
 }
 
-// ---- what the cluster says ----
-
 const READING = [
   '[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
   "[preflight] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.",
@@ -120,7 +117,7 @@ const readConfiguration: Step = (desk) => {
 const isReady = ({ status }: Node): boolean =>
   (status?.conditions ?? []).some((condition) => condition.type === 'Ready' && condition.status === 'True')
 
-/** Two machines of one name would fight for one node. */
+/** Rejects the join if a Ready Node already has this name. */
 const mayHaveName: Step = (desk) => {
   const name = machineName(desk)
   const { code, body } = askAs(desk, connectionOf(desk), ['GET', `/api/v1/nodes/${name}`])
@@ -129,8 +126,6 @@ const mayHaveName: Step = (desk) => {
     fails: `error execution phase kubelet-start: a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
   }
 }
-
-// ---- the kubelet ----
 
 const introduce: Step = (desk) => {
   const { server = '', authority = '' } = desk.notes
@@ -153,7 +148,7 @@ const bootstrapped: Step = (desk) => {
   return {}
 }
 
-/** From then on. */
+/** Points kubelet.conf at the local API server. */
 const askOwnServer = (desk: Desk): void =>
   write(desk, { [KUBECONFIG]: textAt(desk, KUBECONFIG)!.replace(desk.notes.server!, ownServer(desk)) })
 

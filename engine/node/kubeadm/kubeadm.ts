@@ -1,8 +1,9 @@
 /**
- * `kubeadm`: makes a cluster of machines, and machines nodes of it.
+ * The `kubeadm` command: its subcommands, their flags, and dispatch.
  *
  * Upstream: cmd/kubeadm
- * Left out: configuration files, single phases but for `init phase upload-certs`, dry runs, patches; each says so.
+ * Left out: configuration files, single phases other than `init phase upload-certs`, dry runs, patches. Each is
+ * rejected with a message.
  */
 
 import { minorOf } from '../../images/registry/releases.ts'
@@ -31,7 +32,7 @@ const on = (help: string): Flag => ({ kind: 'bool', help })
 const list = (help: string, value = '[]'): Flag => ({ kind: 'stringSlice', default: value, help })
 const lasting = (help: string): Flag => ({ kind: 'duration', default: '24h0m0s', help })
 
-/** Flags that kubeadm knows, and that have no effect here. */
+/** Declares kubeadm flags that are not simulated. Using one is an error. */
 const unmodelled = (names: string): Flags =>
   Object.fromEntries(names.split(' ').map((name) => [name, { ...text(''), alone: '', notModelled: 'yes' }]))
 
@@ -87,7 +88,6 @@ const pulling = (at: number): readonly Step[] => [
   (desk) => ({ out: `[config/images] Pulled ${imagesFor(ownVersion(desk))[at]}\n` }),
 ]
 
-/** `-o short` is asked for by scripts. */
 const version: Step = (desk) => {
   const own = ownVersion(desk)
   if (desk.flags.text('output') === 'short') return { out: `${own}\n` }
@@ -143,7 +143,7 @@ const UNMODELLED = /^(kubeconfig|completion|config|certs|help)$/
 
 const refusing = (why: string): Command => atOnce(() => ({ err: errorText(why), code: 1 }))
 
-/** The longest beginning of the line that is a subcommand. */
+/** Finds the longest prefix of the arguments that names a subcommand. */
 function findSubcommand(words: readonly string[]): readonly [name: string, rest: readonly string[]] | undefined {
   if (words[0] === 'config' && words[1] === 'images') return findSubcommand(words.slice(1))
   const nameOf = (length: number): string => words.slice(0, length).join(' ')

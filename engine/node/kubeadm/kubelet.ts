@@ -1,5 +1,5 @@
 /**
- * What kubeadm does with the kubelet of its machine: it tells it how to be, starts it, and waits until it is well.
+ * The kubelet-start phase: writes the kubelet's configuration, restarts it, and waits until it is healthy.
  *
  * Upstream: cmd/kubeadm/app/phases/kubelet
  */
@@ -24,7 +24,7 @@ const start: Step = (desk) => {
   return { out: '[kubelet-start] Starting the kubelet\n', takes: seconds(0.5) }
 }
 
-/** A machine that joins writes the flags last. */
+/** `join` writes the flags file last; `init` writes it first. */
 export const startingKubelet = (joins: boolean): readonly Step[] => [
   saying(...(joins ? [...CONFIGURATION, FLAGS] : [FLAGS, ...CONFIGURATION])),
   start,

@@ -1,5 +1,5 @@
 /**
- * The files from which the kubelet of a control-plane machine runs the control plane, as kubeadm writes them to /etc/kubernetes/manifests.
+ * The static Pod manifests of the control plane, as kubeadm writes them to /etc/kubernetes/manifests.
  *
  * Upstream: cmd/kubeadm/app/phases/{controlplane,etcd}, cmd/kubeadm/app/util/staticpod
  */
@@ -14,7 +14,7 @@ interface Probe {
   readonly host: string
   readonly scheme: 'HTTP' | 'HTTPS'
   readonly live: string
-  /** Where it asks whether the program has come up, and whether it is ready; not all say so. */
+  /** The paths of the startup probe and the optional readiness probe. */
   readonly startup: string
   readonly ready?: string
 }
@@ -91,9 +91,7 @@ function manifest(component: Component): string {
   return formatYaml(pod)
 }
 
-// ---- what each of them is told ----
-
-/** A machine of the control plane, and the address at which others find it. */
+/** The name and advertise address of a control plane node. */
 export interface Place {
   readonly name: string
   readonly address: string
@@ -101,7 +99,7 @@ export interface Place {
 
 const peerUrl = ({ address }: Place): string => `https://${address}:2380`
 
-/** Those that joined later know everyone before them. */
+/** `peers` are the existing etcd members. */
 function etcd(place: Place, before: readonly Place[], version: string): Component {
   const client = `https://${place.address}:2379`
   const secured = (prefix: string, name: string) => ({
@@ -205,7 +203,7 @@ const kubeconfig = (name: string): Volume => ({
   isFile: true,
 })
 
-/** Nodes get addresses for their Pods only when it was said from which range. */
+/** Node CIDRs are allocated only if a Pod subnet was configured. */
 const controllerManager = (podSubnet: string | undefined, version: string): Component => ({
   name: 'kube-controller-manager',
   image: `registry.k8s.io/kube-controller-manager:${version}`,
@@ -242,7 +240,7 @@ const scheduler = (version: string): Component => ({
   volumes: [kubeconfig('scheduler')],
 })
 
-/** By their paths. */
+/** Builds all manifests, keyed by path. */
 export const manifestsFor = (
   place: Place,
   before: readonly Place[],

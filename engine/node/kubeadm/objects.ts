@@ -1,5 +1,6 @@
 /**
- * What kubeadm leaves in a new cluster for machines that join later: how it was made, how kubelets are configured, and who may read that.
+ * The API objects that kubeadm creates for joining nodes: the kubeadm-config, kubelet-config and cluster-info
+ * ConfigMaps and their RBAC rules.
  *
  * Upstream: cmd/kubeadm/app/phases/{uploadconfig,kubelet,bootstraptoken}
  */
@@ -21,11 +22,11 @@ export const JOINING = 'system:bootstrappers:kubeadm:default-node-token'
 const CLUSTER_INFO = 'cluster-info'
 
 export interface ClusterWishes {
-  /** `--control-plane-endpoint`, where it was said. */
+  /** `--control-plane-endpoint`. */
   readonly endpoint?: string
-  /** `--pod-network-cidr`: without it nodes get no addresses for their Pods. */
+  /** `--pod-network-cidr`. Without it, Nodes get no Pod CIDR. */
   readonly podSubnet?: string
-  /** The latest when it is not said. */
+  /** Defaults to the latest release. */
   readonly version?: string
 }
 
@@ -97,7 +98,7 @@ export const bound = (
   ...(namespace !== undefined && { namespace }),
 })
 
-/** Who may read one object, a ConfigMap when nothing else is said. */
+/** Builds a Role and RoleBinding that allow reading one object, by default a ConfigMap. */
 export const readable = (
   namespace: string,
   role: string,
@@ -150,7 +151,7 @@ export const HOW_KUBELETS_ARE: readonly Made[] = [
   ...readable('kube-system', 'kubeadm:kubelet-config', 'kubelet-config', ['system:nodes', JOINING]),
 ]
 
-/** What those may who join, and what is done for them without asking anybody. */
+/** The RBAC rules for TLS bootstrapping and automatic CSR approval. */
 export const JOINING_RULES: readonly Made[] = [
   GET_NODES,
   everywhere('kubeadm:get-nodes', 'kubeadm:get-nodes', JOINING),
@@ -160,13 +161,13 @@ export const JOINING_RULES: readonly Made[] = [
   everywhere('kubeadm:apiserver-kubelet-client', 'system:kubelet-api-admin', 'kube-apiserver-kubelet-client'),
 ]
 
-/** Where the cluster is, for everybody to read. */
+/** The public cluster-info ConfigMap, used for discovery. */
 export const clusterInfo = (endpoint: Endpoint): readonly Made[] => [
   configMap('kube-public', CLUSTER_INFO, { kubeconfig: infoText(endpoint) }),
   ...readable('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', CLUSTER_INFO, ['system:anonymous']),
 ]
 
-/** To be created in this order. */
+/** In creation order. */
 export const kubeadmObjects = (wishes: ClusterWishes, endpoint: Endpoint): readonly Made[] => [
   ADMINISTRATORS,
   ...howItWasMade(wishes),

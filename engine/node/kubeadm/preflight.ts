@@ -1,9 +1,8 @@
 /**
- * What kubeadm looks at before it changes anything. Each check has a name, by which somebody who knows better can have its errors told as
- * warnings.
+ * kubeadm's preflight checks. `--ignore-preflight-errors` turns the errors of a named check into warnings.
  *
  * Upstream: cmd/kubeadm/app/preflight/checks.go
- * Left out: what a kernel has been built with, proxies, firewalls, the names of machines.
+ * Left out: kernel configuration, proxy, firewall and hostname checks.
  */
 
 import { minorOf } from '../../images/registry/releases.ts'
@@ -61,7 +60,7 @@ const SWAP =
 
 const hasSwap = (desk: Desk): boolean => (textAt(desk, '/proc/swaps') ?? '').trim().split('\n').length > 1
 
-/** For every machine, whatever it is to become. */
+/** Checks for every node. */
 const COMMON: readonly Check[] = [
   ['CRI', asksRuntime],
   ['ContainerRuntimeVersion', asksRuntime],
@@ -104,7 +103,7 @@ const MANIFESTS = '/etc/kubernetes/manifests'
 const SKEWED =
   'the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster.'
 
-/** A kubelet may be older than the API server that it asks, by three minor versions, and never newer. */
+/** Version skew: a kubelet may be up to three minor versions older than the API server, and never newer. */
 function kubeletVersion(desk: Desk): Found {
   const [own, kubelet] = [ownVersion(desk), installedVersion(desk.files, 'kubelet')]
   if (minorOf(kubelet) < minorOf(own) - 3)
@@ -116,7 +115,7 @@ function kubeletVersion(desk: Desk): Found {
   return wrong(minorOf(kubelet) > minorOf(own), `${SKEWED} ${versions}`)
 }
 
-/** For one that is to carry a control plane. */
+/** Checks for control plane nodes. */
 const LEADING: readonly Check[] = [
   ['NumCPU', cpus],
   ['Mem', memory],
@@ -131,13 +130,12 @@ const STORING: readonly Check[] = [...[2379, 2380].map(freePort), emptyDirectory
 
 export const FIRST_MACHINE: readonly Check[] = [...LEADING, ...COMMON, FORWARDS, ...STORING]
 
-/** The rest was looked at before. */
+/** The common checks have already run by this point of a join. */
 export const FURTHER_MACHINE: readonly Check[] = [...LEADING, ...STORING]
 
-/** One that is part of a cluster already. */
 export const UPGRADED_MACHINE: readonly Check[] = [['ContainerRuntimeVersion', asksRuntime]]
 
-/** Who brings the certificates of a control plane has the authority's, too. */
+/** A joining control plane node may already have ca.crt. */
 export const joiningMachine = (isLeading: boolean): readonly Check[] => [
   noFile('/etc/kubernetes/kubelet.conf'),
   noFile('/etc/kubernetes/bootstrap-kubelet.conf'),
@@ -149,7 +147,6 @@ export const joiningMachine = (isLeading: boolean): readonly Check[] => [
 const told = (level: 'ERROR' | 'WARNING', name: string, texts: readonly string[]): string =>
   texts.map((text) => `\t[${level} ${name}]: ${text}\n`).join('')
 
-/** Whether errors of this check are told as warnings. */
 export function isIgnored({ flags }: Desk, name: string): boolean {
   const ignored = flags.list('ignore-preflight-errors').map((one) => one.toLowerCase())
   return ignored.includes('all') || ignored.includes(name.toLowerCase())
@@ -158,7 +155,7 @@ export function isIgnored({ flags }: Desk, name: string): boolean {
 const ADVICE =
   '[preflight] If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`\n'
 
-/** `fails`: what is said last when something was found that nobody ignores. */
+/** Runs the checks. `fails` is the final error message if any error is not ignored. */
 export function judged(desk: Desk, checks: readonly Check[], fails: string): Told {
   let [warnings, errors] = ['', '']
   for (const [name, look] of checks) {

@@ -1,5 +1,5 @@
 /**
- * kube-proxy's configuration as kubeadm writes it: everything is named, so that one only has to change a word.
+ * The KubeProxyConfiguration that kubeadm writes, with every field spelled out.
  *
  * Upstream: cmd/kubeadm/app/componentconfigs/kubeproxy.go, staging/src/k8s.io/kube-proxy/config/v1alpha1
  */

@@ -1,4 +1,4 @@
-/** Before anything is changed, the images of a control plane are fetched: a control plane that waits for them would be away for so long. */
+/** Pre-pulls the control plane images during preflight, so that image pulls do not cause downtime later. */
 import { IMAGE_COUNT, imagesFor, pullImage } from './images.ts'
 import { isIgnored } from './preflight.ts'
 import { type Desk, type Step, saying } from './workflow.ts'

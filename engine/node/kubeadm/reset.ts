@@ -1,5 +1,5 @@
 /**
- * `kubeadm reset`: takes back what `init` and `join` have done to a machine. A node that was reset is still in the cluster's list.
+ * `kubeadm reset`: reverts the changes of `init` or `join` on a machine. The Node object is not deleted.
  *
  * Upstream: cmd/kubeadm/app/cmd/reset.go
  */
@@ -21,7 +21,7 @@ const DATA = '/var/lib/etcd'
 const WHERE = 'removeetcdmember.go:105'
 const NO_ETCD = '[reset] No kubeadm config, using etcd pod spec to get data directory'
 
-/** All that is in a directory, and not the directory. */
+/** Deletes the contents of a directory. */
 function empty(files: ShellFiles, path: string): void {
   const names = files.list(path)
   if (isFileFailure(names)) return
@@ -40,7 +40,7 @@ const stop: Step = (desk) => {
   return { out: '[reset] Stopping the kubelet service\n', takes: seconds(1) }
 }
 
-/** Nobody would end them any more. */
+/** Kills the containers, because the stopped kubelet no longer will. */
 const endContainers: Step = (desk) => {
   const turn = turnOf(desk)
   for (const record of recordsIn(turn.machine))
@@ -49,7 +49,7 @@ const endContainers: Step = (desk) => {
   return { out: '[reset] Unmounting mounted directories in "/var/lib/kubelet"\n', takes: seconds(1) }
 }
 
-/** What etcd has written: without it the next etcd of this machine begins a new cluster. */
+/** Removes the etcd member and its data directory. */
 const removeData: Step = (desk) => {
   const { files, now } = desk
   if (!files.stat('/etc/kubernetes/manifests/etcd.yaml'))

@@ -1,5 +1,5 @@
 /**
- * `kubeadm token`: bootstrap tokens of the cluster, and the line with which a machine joins.
+ * `kubeadm token`: manages bootstrap tokens and prints the join command.
  *
  * Upstream: cmd/kubeadm/app/cmd/token.go, cmd/kubeadm/app/phases/bootstraptoken/node/token.go
  */
@@ -28,12 +28,10 @@ export function newToken(draw: Draw, now: Millis): string {
 
 export const newTokenAt = ({ host, now }: Desk): string => newToken(host.draw, now)
 
-// ---- creating ----
-
 export interface TokenWish {
   readonly token: string
   readonly description?: string
-  /** It counts for ever when this is 0. */
+  /** The TTL. 0 means that the token never expires. */
   readonly lasts: Millis
   readonly usages?: readonly string[]
   readonly groups?: readonly string[]
@@ -73,13 +71,13 @@ export const createToken = (desk: Desk, wish: TokenWish): Told => {
   return code === 201 ? {} : { fails: message }
 }
 
-/** How others know that a cluster's authority is the right one. */
+/** The value for `--discovery-token-ca-cert-hash`. */
 export const hashOfAuthority = (certificate: string): string => `sha256:${sha256(publicKeyIn(certificate))}`
 
 interface JoinLine {
-  /** On several lines. */
+  /** Wraps the command over several lines. */
   readonly breaks?: true
-  /** To become one of the control plane. */
+  /** Adds `--control-plane`. */
   readonly leads?: true
   readonly certificateKey?: string
 }
@@ -92,7 +90,7 @@ export function joinLine(desk: Desk, token: string, { breaks, leads, certificate
   return `kubeadm join ${server} --token ${token} ${next}--discovery-token-ca-cert-hash ${hash} ${leads ? leading : ''}`
 }
 
-/** Only machines of the control plane have what the administrator shows. */
+/** Fails unless admin.conf is present, as it is on control plane nodes. */
 export const needsAdmin: Step = (desk) =>
   connectionFrom(desk, ADMIN)
     ? {}
@@ -116,8 +114,6 @@ const create: Step = (desk) => {
   if (flags.on('print-join-command')) return { out: `${line()}\n` }
   return certificateKey ? { fails: 'cannot use --certificate-key without --print-join-command' } : { out: `${token}\n` }
 }
-
-// ---- the others ----
 
 const HEADS = ['TOKEN', 'TTL', 'EXPIRES', 'USAGES', 'DESCRIPTION', 'EXTRA GROUPS']
 

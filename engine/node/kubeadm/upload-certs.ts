@@ -1,9 +1,9 @@
 /**
- * Certificates on their way to further machines of the control plane: for two hours they lie in a Secret of the cluster, and only who has the
- * key can read them.
+ * Shares control plane certificates with joining nodes through the encrypted kubeadm-certs Secret, which expires after
+ * two hours.
  *
  * Upstream: cmd/kubeadm/app/phases/copycerts
- * Left out: the real cipher (AES); texts are sealed in a way of our own.
+ * Left out: AES; a simple keyed stream cipher is used instead.
  */
 import type { Secret } from '../../api/types.generated.ts'
 import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../../std/base64.ts'
@@ -19,7 +19,7 @@ const NAME = 'kubeadm-certs'
 const PLACE = `Secret "${NAME}" in the "kube-system" Namespace`
 export const SECRET = `/api/v1/namespaces/kube-system/secrets/${NAME}`
 
-/** What all machines of a control plane have in common. */
+/** The files that all control plane nodes share. */
 const SHARED = [
   'ca.crt',
   'ca.key',
@@ -31,8 +31,6 @@ const SHARED = [
   'etcd/ca.key',
 ]
 
-// ---- the key ----
-
 const KEY_BYTES = 32
 const DIGITS = '0123456789abcdef'
 
@@ -41,7 +39,7 @@ const newKey = ({ host, now }: Desk): string =>
     '',
   )
 
-/** Why this is no key; an empty text is none that was asked for. */
+/** Validates a certificate key. An empty key means that none was given. */
 function keyProblem(key: string): string | undefined {
   const says = (why: string) => `certificateKey: Invalid value: "${key}": ${why}`
   const wrong = /[^0-9a-fA-F]/.exec(key)?.[0]
@@ -59,7 +57,7 @@ export const keyMakesSense: Step = ({ flags }) => {
 
 const codeOf = (letter: string): string => `U+${letter.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 
-/** The same again gives back what was there. */
+/** XORs with a keystream, so applying it twice restores the input. */
 const veiled = (bytes: readonly number[], key: string): readonly number[] => {
   let veil: readonly number[] = []
   return bytes.map((byte, at) => {
@@ -71,18 +69,16 @@ const veiled = (bytes: readonly number[], key: string): readonly number[] => {
 const sealed = (text: string, key: string): string =>
   encodeBase64([...signature(key, text), ...veiled(utf8Bytes(text), key)])
 
-/** Undefined with another key than it was sealed with. */
+/** Returns undefined if the key is wrong. */
 function opened(seal: string, key: string): string | undefined {
   const bytes = decodeBase64(seal)
   const text = textOfUtf8(veiled(bytes.slice(KEY_BYTES), key))
   return signature(key, text).every((byte, at) => byte === bytes[at]) ? text : undefined
 }
 
-// ---- there ----
-
 const inSecret = (path: string): string => path.replace('/', '-')
 
-/** The Secret goes when this token does. */
+/** Creates the short-lived token that owns the Secret, so that the Secret is garbage-collected when it expires. */
 function ownerIn(desk: Desk): object | string {
   const token = newTokenAt(desk)
   const description = 'Proxy for managing TTL for the kubeadm-certs secret'
@@ -117,8 +113,6 @@ export const uploadingCertificates: Step = (desk): Told => {
   return { out: `${out}[upload-certs] Using certificate key:\n${certificateKey}\n`, keeps: { certificateKey } }
 }
 
-// ---- and back ----
-
 const GONE = `Secret "${NAME}" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`
 
 const texts = ({ data = {} }: Secret, key: string): Notes | undefined => {
@@ -128,7 +122,7 @@ const texts = ({ data = {} }: Secret, key: string): Notes | undefined => {
 
 export const DOWNLOADING = `[download-certs] Downloading the certificates in ${PLACE}\n`
 
-/** The files that were uploaded, or why there are none. */
+/** Decrypts the uploaded files, or returns an error message. */
 export function downloaded({ code, body, message }: Answer, key: string): Notes | string {
   if (code === 404) return `error downloading the secret: ${GONE}`
   if (code !== 200) return `error downloading the secret: ${message}`

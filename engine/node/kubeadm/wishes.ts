@@ -1,4 +1,4 @@
-/** What was asked of `kubeadm init`, and whether it makes sense here. */
+/** Reads and validates the flags of `kubeadm init`. */
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { parseIpv4 } from '../../std/ipv4.ts'
 import type { ClusterWishes } from './objects.ts'
@@ -13,7 +13,7 @@ export function clusterWishes(desk: Desk): ClusterWishes {
   return { version: ownVersion(desk), ...(endpoint && { endpoint }), ...(podSubnet && { podSubnet }) }
 }
 
-/** Where everybody is to find the API server of a cluster that was made so. */
+/** The API server URL of a cluster with these options. */
 export const serverIn = ({ endpoint = SERVER_HOST }: ClusterWishes): string =>
   `https://${endpoint.includes(':') ? endpoint : `${endpoint}:${SERVER_PORT}`}`
 
@@ -42,7 +42,7 @@ export const mayIgnore: Step = ({ flags }) => {
   return fails ? { fails } : {}
 }
 
-/** Everybody looks for the control plane at one address: the first machine is there, or a balancer that leads to it. */
+/** The control plane endpoint is fixed in the simulation: it must be this machine or a load balancer in front of it. */
 function elsewhere(desk: Desk): string | undefined {
   const [place = ''] = serverOf(desk).slice('https://'.length).split(':')
   if (place !== SERVER_HOST) return `kubefold models a control plane only at ${SERVER_HOST}, not at ${place}`

@@ -1,6 +1,6 @@
 /**
- * A subcommand of kubeadm is a list of steps, and each says what it did, or that it has to wait. Between two steps it is plain data, so it can be
- * interrupted anywhere, and leaves behind what it had done.
+ * The phase runner. A kubeadm subcommand is a list of steps, each of which completes, waits or fails. The state between
+ * steps is plain data, so a command can be interrupted anywhere.
  *
  * Upstream: cmd/kubeadm/app/cmd/phases/workflow
  */
@@ -14,7 +14,7 @@ import { installedVersion } from '../host/packages.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import type { Turn } from '../turn.ts'
 
-/** What earlier steps found out. */
+/** Values that earlier steps pass to later ones. */
 export type Notes = Readonly<Record<string, string>>
 
 export interface Desk {
@@ -22,10 +22,10 @@ export interface Desk {
   readonly files: ShellFiles
   readonly now: Millis
   readonly flags: FlagValues
-  /** Words that are no flags. */
+  /** The positional arguments. */
   readonly words: readonly string[]
   readonly notes: Notes
-  /** Since when this step is tried. */
+  /** When the current step was first attempted. */
   readonly since: Millis
 }
 
@@ -33,28 +33,26 @@ export interface Told {
   readonly out?: string
   readonly err?: string
   readonly keeps?: Notes
-  /** So long it takes. */
+  /** The simulated duration. */
   readonly takes?: Millis
-  /** It is not done yet, and tried again after that time. */
+  /** Retries the step after `takes`. */
   readonly again?: true
-  /** Why it ends here. */
+  /** The error that aborts the command. */
   readonly fails?: string
 }
 
 export type Step = (desk: Desk) => Told
 
-/** Steps that only say what is so. */
+/** A step that only prints lines. */
 export const saying =
   (...lines: readonly string[]): Step =>
   () => ({ out: lines.map((line) => `${line}\n`).join('') })
-
-// ---- the machine ----
 
 export const turnOf = ({ host }: Pick<Desk, 'host'>): Turn => host.kernel().turn
 
 export const machineName = (desk: Desk): string => turnOf(desk).machine.name
 
-/** Of kubeadm: it makes clusters of its own version. */
+/** The installed kubeadm version, which is also the version of the clusters it creates. */
 export const ownVersion = ({ files }: Pick<Desk, 'files'>): string => installedVersion(files, 'kubeadm')
 
 export function textAt({ files }: Pick<Desk, 'files'>, path: string): string | undefined {
@@ -75,20 +73,18 @@ export function write({ files }: Pick<Desk, 'files'>, texts: Notes): void {
   }
 }
 
-// ---- the API server ----
-
 export const ADMIN = '/etc/kubernetes/admin.conf'
 
 export const askAs = ({ host }: Pick<Desk, 'host'>, connection: Connection, ask: Ask): Answer =>
   askApi(host.fetch, connection, ask)
 
-/** How a kubeconfig of the machine leads to the API server; undefined when it is not there. */
+/** Loads a kubeconfig from the host. Returns undefined if it does not exist. */
 export function connectionFrom(desk: Desk, path: string): Connection | undefined {
   const text = textAt(desk, path)
   return text === undefined ? undefined : connectionIn(text, (file) => textAt(desk, file) ?? '')
 }
 
-/** As the administrator of the cluster, who is known on machines of the control plane. */
+/** Sends a request with admin.conf. */
 export const askAsAdmin = (desk: Desk, ask: Ask): Answer =>
   askAs(desk, connectionFrom(desk, ADMIN) ?? { server: '' }, ask)
 
@@ -104,7 +100,7 @@ function pathOf({ object, resource, namespace }: Placed): string {
   return `/${version.includes('/') ? 'apis' : 'api'}/${version}${place}/${resource.split('.', 1)[0]}`
 }
 
-/** Creates them, or writes over what is there; says why not. */
+/** Creates or replaces the objects. Returns the first error message. */
 export function apply(desk: Desk, placed: readonly Placed[]): string | undefined {
   for (const one of placed) {
     const path = pathOf(one)
@@ -116,7 +112,7 @@ export function apply(desk: Desk, placed: readonly Placed[]): string | undefined
   return undefined
 }
 
-/** Writes objects, and says what that was good for. */
+/** A step that applies objects and then prints lines. */
 export const creating =
   (phase: string, objects: (desk: Desk) => readonly Placed[], ...lines: readonly string[]): Step =>
   (desk) => {
@@ -125,8 +121,6 @@ export const creating =
       ? { fails: `error execution phase ${phase}: ${problem}` }
       : { out: lines.map((line) => `${line}\n`).join('') }
   }
-
-// ---- one step after another ----
 
 interface State {
   readonly at: number
@@ -159,7 +153,6 @@ function goOn(
   return [begun, { stdout, exit: 0 }]
 }
 
-/** `steps`: what a line asks for. */
 export const workflow = (
   host: NodeHost,
   steps: readonly Step[],

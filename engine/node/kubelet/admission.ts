@@ -1,9 +1,9 @@
 /**
- * Before a kubelet takes a pod it looks whether it can keep it at all: the scheduler may have known less, or may not have
- * been asked. A pod that is turned away has failed, and the reason is told in the scheduler's words.
+ * Kubelet admission: checks that a Pod fits the node before running it, because the scheduler may have had stale data
+ * or been bypassed. A rejected Pod fails with the scheduler's reason.
  *
  * Upstream: pkg/kubelet/lifecycle/{predicate,handlers}.go, pkg/kubelet/sysctl
- * Left out: removing less important pods to make room for critical ones, topology, taints with NoExecute, extended resources.
+ * Left out: preemption for critical Pods, the topology manager, NoExecute taints, extended resources.
  */
 
 import type { Pod } from '../../api/types.generated.ts'
@@ -27,7 +27,7 @@ export function admissionProblem(turn: Turn, pod: Pod): Failure | undefined {
 const tooLittle = (resource: string, requested: number, used: number, capacity: number): Failure | undefined =>
   requested > 0 && requested > capacity - used ? outOf(resource, requested, used, capacity) : undefined
 
-/** In the order in which upstream looks: how many, then each resource. */
+/** Checks the Pod count and then each resource, in upstream's order. */
 export function roomProblem({ machine }: Turn, pod: Pod): Failure | undefined {
   const { held, capacity } = machine
   const wanted = claimOf(pod)
@@ -39,7 +39,7 @@ export function roomProblem({ machine }: Turn, pod: Pod): Failure | undefined {
   )
 }
 
-/** The pod takes its share of the machine, or gives it back. */
+/** Adds the Pod's requests to the node's allocated resources (`sign` 1), or releases them (-1). */
 export function hold(turn: Turn, pod: Pod, sign: 1 | -1): void {
   const { held } = turn.machine
   const claim = claimOf(pod)

@@ -1,4 +1,4 @@
-/** When the last of the containers that were asked to go is gone, the worker goes on with what it wanted that for. */
+/** Resumes the pod worker's pending step once all the containers that it is stopping have exited. */
 
 import type { Turn } from '../turn.ts'
 import { stopSandbox } from './end-pod.ts'

@@ -1,6 +1,6 @@
 /**
- * How long to leave something alone that keeps failing: ten seconds, twice as long each time, five minutes at most, and
- * forgotten after ten minutes without trouble. Containers and image pulls are counted by the same rule.
+ * Exponential backoff for container restarts (CrashLoopBackOff) and image pulls (ImagePullBackOff). It starts at ten
+ * seconds, doubles up to five minutes, and resets after ten minutes without a failure.
  *
  * Upstream: staging/src/k8s.io/client-go/util/flowcontrol/backoff.go
  */
@@ -9,7 +9,7 @@ import { type Millis, minutes, seconds } from '../../std/time.ts'
 export interface BackOff {
   readonly delay: Millis
   readonly updatedAt: Millis
-  /** Of an image: why the last pull failed. */
+  /** For images, the error of the last pull. */
   readonly cause?: string
 }
 
@@ -18,13 +18,13 @@ const MOST: Millis = minutes(5)
 
 const forgotten = (entry: BackOff, since: Millis): boolean => since - entry.updatedAt > 2 * MOST
 
-/** Time still to wait, counted from `since`; 0: none. */
+/** The remaining delay, counted from `since`. */
 export function timeLeft(entry: BackOff | undefined, since: Millis, now: Millis): Millis {
   if (!entry || forgotten(entry, since)) return 0
   return Math.max(0, entry.delay - (now - since))
 }
 
-/** The entry after one more try that begins now. */
+/** Advances the backoff for an attempt that starts now. */
 export const nextBackOff = (entry: BackOff | undefined, since: Millis, now: Millis): BackOff =>
   !entry || forgotten(entry, since)
     ? { delay: FIRST, updatedAt: now }

@@ -1,13 +1,12 @@
 /**
- * What a process may do beyond its user's rights, as /proc/self/status shows it: the runtime's usual set, what the spec adds
- * and drops, and whether it may ever gain more.
+ * A container's Linux capabilities, no_new_privs flag and seccomp mode, as shown in /proc/self/status.
  *
  * Upstream: containerd's default capabilities, pkg/security
  */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
 
-/** In the order of their numbers. */
+/** In bit order. */
 const NAMES =
   'CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE'.split(
     ' ',
@@ -35,7 +34,7 @@ function mask(held: ReadonlySet<string>): string {
 
 const NOTHING: ReadonlySet<string> = new Set()
 
-/** The part of /proc/self/status that tells of rights. */
+/** Formats the security fields of /proc/self/status. */
 export function rightsText({ spec }: Pod, container: Container, { uid }: ContainerRecord): string {
   const bounding = heldBy(container)
   const effective = uid === 0 ? bounding : NOTHING

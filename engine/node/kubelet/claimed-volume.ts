@@ -1,10 +1,9 @@
 /**
- * A volume that a pod asks for by a claim: the claim says which volume it was given, and that one says what it is on the machine. To the
- * containers it is then like any other.
+ * Resolves a PersistentVolumeClaim volume to its PersistentVolume, and stages CSI and local volumes on the node.
  *
  * Upstream: pkg/kubelet/volumemanager/populator (createVolumeSpec), pkg/volume/local, pkg/volume/csi
- * Left out: a volume's own node affinity, which the scheduler heeds; that a pod complains when its volume does not come for two minutes; volumes
- * of drivers that need no attaching.
+ * Left out: checking the volume's node affinity (the scheduler does); the two-minute mount timeout Event; drivers that
+ * need no attachment.
  */
 import { keyFor } from '../../api/object.ts'
 import type { CSINode, Node, PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../api/types.generated.ts'
@@ -15,7 +14,7 @@ import type { Turn } from '../turn.ts'
 import { isOnHost } from './host-path.ts'
 import type { MissingReference } from './missing-reference.ts'
 
-/** What a volume's own specification says besides what it is. */
+/** The fields of a PersistentVolume spec that are not volume sources. */
 const ABOUT_A_VOLUME: ReadonlySet<string> = new Set([
   'capacity',
   'accessModes',
@@ -28,7 +27,7 @@ const ABOUT_A_VOLUME: ReadonlySet<string> = new Set([
   'volumeAttributesClassName',
 ])
 
-/** What is behind a claim, or why nobody can say yet. */
+/** Returns the bound PersistentVolume, or an error message. */
 function volumeBehind(turn: Turn, namespace: string | undefined, name: string): PersistentVolume | string {
   const claim = turn.at.view.get<PersistentVolumeClaim>('persistentvolumeclaims', keyFor(namespace, name))
   if (!claim) return `failed to fetch PVC from API server: persistentvolumeclaims "${name}" not found`
@@ -38,7 +37,7 @@ function volumeBehind(turn: Turn, namespace: string | undefined, name: string): 
 
 type Driven = NonNullable<PersistentVolume['spec']['csi']>
 
-/** What is on a disk comes with it: from the machine that had it last. */
+/** CSI NodeStageVolume: copies the disk's contents from the machine that last had it attached. */
 function stage(turn: Turn, directory: string, attachment: string): void {
   const data = `${directory}/vol_data.json`
   const text = JSON.stringify({ attachmentID: attachment })
@@ -52,7 +51,7 @@ function stage(turn: Turn, directory: string, attachment: string): void {
   turn.machine = { ...turn.machine, files }
 }
 
-/** Mounted where every pod of the machine finds it, as soon as the Node says that it is attached. */
+/** Stages a CSI volume at its global mount path, once the Node's status lists it as attached. */
 function diskOf(turn: Turn, name: string, csi: Driven): Volume | MissingReference {
   const node = turn.machine.name
   const drivers = turn.at.view.get<CSINode>('csinodes.storage.k8s.io', node)?.spec.drivers ?? []
@@ -70,7 +69,7 @@ function diskOf(turn: Turn, name: string, csi: Driven): Volume | MissingReferenc
   return { name, hostPath: { path: `${directory}/globalmount` } }
 }
 
-/** The volume as it would be if the pod had named what is behind its claim, or what the pod's Event says. */
+/** Returns the volume that a claim resolves to, or the message for the FailedMount Event. */
 export function behindClaim(turn: Turn, { metadata }: Pod, volume: Volume, claim: string): Volume | MissingReference {
   const found = volumeBehind(turn, metadata.namespace, claim)
   if (typeof found === 'string') {

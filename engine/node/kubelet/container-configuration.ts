@@ -1,5 +1,6 @@
 /**
- * What can be wrong before a container is made: references of its environment that lead nowhere, and a user it must not run as.
+ * The checks behind CreateContainerConfigError: unresolvable environment references, invalid subPaths and runAsNonRoot
+ * violations.
  *
  * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,security_context}.go
  */
@@ -41,7 +42,7 @@ function profileProblem(turn: Turn, { pod }: PodRecord, { securityContext }: Con
   return profile?.localhostProfile ? missingProfile(turn, profile.localhostProfile) : undefined
 }
 
-/** A path that is put together from variables is known only now. */
+/** Validates subPathExpr, which can be expanded only once the environment is known. */
 function subPathProblem({ volumeMounts = [] }: Container, variables: ReadonlyMap<string, string>): string | undefined {
   for (const { subPathExpr } of volumeMounts) {
     const path = subPathExpr ? expand(subPathExpr, variables) : ''

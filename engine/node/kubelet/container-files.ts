@@ -1,8 +1,8 @@
 /**
- * The file tree of one container: its own layer over its image's files, the volumes where the spec mounts them, and the files that
- * the kubelet writes for every pod. After a process has run, what it changed goes back to where it belongs.
+ * A container's filesystem: a writable layer over the image, its volume mounts, and the files that the kubelet
+ * generates. Changes are written back to their sources after a process runs.
  *
- * Left out: /sys but for the limits, devices other than the usual ones, mount propagation.
+ * Left out: /sys except for cgroup limits, nonstandard devices, mount propagation.
  */
 
 import type { Container, VolumeMount } from '../../api/types.generated.ts'
@@ -50,11 +50,11 @@ interface Source {
   readonly name: string
   readonly files: Files
   readonly fileSystem: string
-  /** Whatever the mount says: nobody writes into a ConfigMap from inside. */
+  /** Overrides the volumeMount: ConfigMap and similar volumes are always read-only. */
   readonly readOnly?: boolean
 }
 
-/** Where the files of a volume are kept: with the pod, or on the machine. */
+/** Finds the files of a volume, which are stored with the Pod or on the machine. */
 function sourceOf(turn: Turn, record: PodRecord, { name, ...mount }: VolumeMount, id: string): Source | undefined {
   const named = record.pod.spec.volumes?.find((candidate) => candidate.name === name)
   const volume = named && unclaimed(turn, record.pod, named)
@@ -104,12 +104,12 @@ function volumeMounts(
   return mounts
 }
 
-/** A subPath that does not exist is made with the rights of its volume. */
+/** A missing subPath is created with the permissions of its volume. */
 const madeLike = (files: Files, now: Millis): FileNode => ({ ...(getSorted(files, '') ?? directory()), modified: now })
 
 export interface ContainerTree {
   readonly tree: FileTree
-  /** As they are kept; a subPath that is made for this container is not among them yet. */
+  /** The stored files of each mount, for detecting changes. A newly created subPath counts as a change. */
   readonly before: readonly Files[]
 }
 
@@ -120,7 +120,7 @@ export const makesSubPaths = ({ volumeMounts: mounts = [] }: Container): boolean
 
 export const sysctlPath = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`
 
-/** The file for a container's last words is there for whoever it runs as. */
+/** Creates the termination message file, writable by any user. */
 const withLastWords = (files: Files, path = ''): Files =>
   path === '' || hasSorted(files, path) ? files : setSorted(files, path, textFile('', 0o666))
 
@@ -158,7 +158,7 @@ export function containerTree(
   }
 }
 
-/** Puts back what a process changed. */
+/** Writes changed mounts back to their sources. */
 export function keepFiles(turn: Turn, record: PodRecord, { tree, before }: ContainerTree): PodRecord {
   let next = record
   tree.mounts.forEach((mount, i) => {

@@ -1,10 +1,9 @@
 /**
- * The containers of a pod and how they are restarted: init containers run one after another to their end, those with
- * `restartPolicy: Always` (sidecars) stay, and the regular ones run together. A container may overrule its pod's restart
- * policy, also by exit code. Ephemeral containers join a pod that runs already, and are never restarted.
+ * Container types and restart policies. Init containers run in sequence to completion, sidecars keep running, and
+ * regular containers run together. A container can override the Pod's restart policy, also per exit code. Ephemeral
+ * containers never restart.
  *
  * Upstream: pkg/apis/core/v1/helper, pkg/kubelet/container/helpers.go
- * Left out: the process namespace of another container.
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
@@ -19,7 +18,7 @@ export const initContainersOf = (pod: Pod): readonly Container[] => pod.spec?.in
 
 export const containersOf = (pod: Pod): readonly Container[] => pod.spec?.containers ?? NO_CONTAINERS
 
-/** Their fields are those of other containers, but for ports, probes, hooks and resources, which they may not have. */
+/** Ephemeral containers have the same fields as others, except for ports, probes, hooks and resources. */
 export const ephemeralContainersOf = (pod: Pod): readonly Container[] =>
   (pod.spec?.ephemeralContainers as readonly Container[] | undefined) ?? NO_CONTAINERS
 
@@ -38,10 +37,10 @@ export function kindOf(pod: Pod, name: string): ContainerKind {
 
 const PATHS = { init: 'initContainers', ephemeral: 'ephemeralContainers' } as const
 
-/** Most Events are about these. */
+/** Memoized, because most Events refer to regular containers. */
 const regularPath = rememberedByText((name) => `spec.containers{${name}}`)
 
-/** Where an Event about a container points. */
+/** The involvedObject.fieldPath for an Event about a container. */
 export function fieldPathOf(pod: Pod, name: string): string {
   if (name.includes(' ')) return ''
   const kind = kindOf(pod, name)
@@ -50,21 +49,20 @@ export function fieldPathOf(pod: Pod, name: string): string {
 
 const hasRules = ({ restartPolicyRules }: Container): boolean => restartPolicyRules !== undefined
 
-/** Whether the end of one of its containers may mean something for the others. */
 export const hasRestartRules = (pod: Pod): boolean =>
   containersOf(pod).some(hasRules) || initContainersOf(pod).some(hasRules)
 
-/** Why a container is gone that one of its neighbours has made begin anew. */
+/** The reason given for a container that was removed by a RestartAllContainers rule. */
 export const RESTARTING_ALL = 'RestartingAllContainers'
 
-/** Whether a container that ended with this code is to be started again, whatever becomes of its pod. */
+/** Whether the restart policy and rules restart a container that exited with this code. */
 export function restartsAfter(pod: Pod, container: Container, code: number): boolean {
   if (hasRules(container) && ruleFor(container, code)) return true
   const policy = container.restartPolicy ?? pod.spec?.restartPolicy ?? 'Always'
   return policy === 'Always' || (policy === 'OnFailure' && code !== 0)
 }
 
-/** Whether the next synchronisation should start this container. */
+/** Whether the next sync should start this container. */
 export function shouldRestart(pod: Pod, container: Container, runtime: PodRuntime): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false
   const latest = latestContainer(runtime, container.name)

@@ -1,10 +1,10 @@
-/** The ports that containers name, and those of the machine that they want. */
+/** Resolves named container ports and lists a Pod's host ports. */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { remembered } from '../../std/remembered.ts'
 import type { WantedPort } from '../network/host-local.ts'
 import { containersOf, initContainersOf } from './container-kind.ts'
 
-/** A port by number or by the name it has in its container. Undefined: no port has this name, and it is no number either. */
+/** Resolves a port number or name. Returns undefined for an unknown name. */
 export function portNumber(container: Container, port: string | number): number | undefined {
   if (typeof port === 'number') return port
   const named = container.ports?.find(({ name }) => name === port)
@@ -16,7 +16,7 @@ const ANY_ADDRESS = '0.0.0.0'
 
 const NO_PORTS: readonly WantedPort[] = []
 
-/** Pods of one template share the list of their ports. */
+/** Memoized, because Pods of one template share their port list. */
 const wantedBy = remembered((ports: NonNullable<Container['ports']>): readonly WantedPort[] =>
   ports.flatMap(({ hostPort: port, hostIP: hostIp, containerPort: targetPort, protocol: name = 'TCP' }) => {
     const protocol = name.toLowerCase() as WantedPort['protocol']
@@ -29,7 +29,7 @@ const wantedByAll = (containers: readonly Container[]): readonly WantedPort[] =>
     ? wantedBy(containers[0]!.ports)
     : containers.flatMap(({ ports }) => (ports ? wantedBy(ports) : NO_PORTS))
 
-/** The ports of the machine that lead into the pod, or are the pod's own if it is on the machine's network. */
+/** The host ports of all regular and init containers. */
 export function hostPortsOf(pod: Pod): readonly WantedPort[] {
   const inits = initContainersOf(pod)
   const regular = wantedByAll(containersOf(pod))

@@ -1,9 +1,10 @@
 /**
- * Containers and the processes in them: made, started, given what happens to them, signalled, ended. Everything a program
- * does to the world passes here: what it prints, the files it changes, when it wants to go on, and how it ends.
+ * Container and process lifecycle: create, start, deliver input, signal and exit. All effects of a program (output,
+ * file changes, timers, exit) are applied here.
  *
- * Upstream: containerd, runc (texts of 2.4 and 1.1)
- * Left out: process ids, namespaces other than the network's, control groups except the limit of memory.
+ * Upstream: containerd, runc (messages of 2.4 and 1.1)
+ * Left out: cgroup enforcement other than the memory limit. PIDs and PID namespaces are not stored; tools such as `ps`
+ * derive them.
  */
 
 import { amountOf } from '../../api/quantity-units.ts'
@@ -53,7 +54,10 @@ import {
 } from './process-context.ts'
 import { terminationMessage } from './termination-message.ts'
 
-/** Of a container the runtime knows nothing of any more. Who was made to begin anew has been counted already. */
+/**
+ * Derives the attempt from the Pod status when the runtime has no record. A restart by RestartAllContainers is already
+ * counted.
+ */
 const attemptAfter = (known: ContainerStatus | undefined): number =>
   (known?.restartCount ?? 0) + (known?.containerID && known.state?.waiting?.reason !== RESTARTING_ALL ? 1 : 0)
 
@@ -90,7 +94,7 @@ export function newContainer(turn: Turn, record: PodRecord, container: Container
   }
 }
 
-/** What runc would say about the command or the directory; undefined: it starts. */
+/** Returns runc's error for an invalid command or working directory. */
 export function startProblem(context: ContainerContext): string | undefined {
   const { workingDir } = context.container
   const directory = workingDir && treeOf(context).stat(workingDir)
@@ -105,12 +109,12 @@ const FIRST: Process['purpose'] = { is: 'main' }
 const isMounted = ({ volumeMounts }: Container, below: string | undefined): boolean =>
   below !== undefined && volumeMounts?.some(({ mountPath }) => mountPath.startsWith(below)) === true
 
-/** The container of this context, which has just been made, begins to run. */
+/** Starts the main process of a newly created container. */
 export function startProcess(context: ContainerContext): PodRecord {
   const { turn, record, container, running: made } = context
   if (container.workingDir && !treeOf(context).stat(container.workingDir))
     makeDirectories(treeOf(context), container.workingDir)
-  // Looking at its files makes what is missing of them, for everybody who has the volume.
+  // Accessing the filesystem creates missing subPaths in the shared volume.
   if (makesSubPaths(container)) treeOf(context).stat('')
   const first = { ...processOf(context, argumentsOf(context), made.id, FIRST), inheritance: inheritanceOf(context) }
   const { beginning, readsBelow } = programNamed(first.program)
@@ -127,7 +131,7 @@ function begun({ turn, record, running: made }: ContainerContext, processes = re
   return { ...record, runtime: withContainer(record.runtime, running), processes }
 }
 
-/** The first process of the last container of a template, and what it began with. */
+/** The initial state of the last main process started from a container template. */
 interface Birth {
   readonly first: Process
   readonly content: ImageContent
@@ -136,7 +140,7 @@ interface Birth {
 
 const lastBirths = forgetful<Container, Birth>()
 
-/** A container whose program and surroundings are not its own begins as others of its template will. */
+/** Caches the initial process state, if it does not depend on the individual Pod. */
 function remembering({ container, content, running }: ContainerContext, record: PodRecord): PodRecord {
   const first = processById(record.processes, running.id)!
   const { inheritance, environment } = first
@@ -145,7 +149,7 @@ function remembering({ container, content, running }: ContainerContext, record: 
   return record
 }
 
-/** The container begins like the last one of its template; undefined if there is none, or something is different. */
+/** Fast path: starts the container from the cached state of its template. Returns undefined on a cache miss. */
 export function startLikeLast(context: ContainerContext): PodRecord | undefined {
   const { turn, record, container, content, running } = context
   const last = running.standIn ? undefined : lastBirths.get(container)
@@ -171,11 +175,11 @@ function makeDirectories(tree: FileTree, path: string): void {
   })
 }
 
-/** Something happens to a process; what it answers to a request is kept for the asker. */
+/** The result of delivering an input to a process. */
 export interface Given {
   readonly record: PodRecord
   readonly output: ProgramOutput
-  /** Whether asking again without anything happening between would give the same. */
+  /** Whether repeating the input would give the same output. */
   readonly steady: boolean
 }
 
@@ -236,7 +240,7 @@ export function giveAsking(turn: Turn, record: PodRecord, id: string, input: Pro
   return { record: next, output, steady: !askedTime && state === instance.state }
 }
 
-/** A request that a program cannot make sense of is its sender's fault: it is told so, and the program goes on. */
+/** An exception while handling an HTTP request becomes a 500 response, and the program continues. */
 function step({ program, state }: Process, input: ProgramInput, host: NodeHost): readonly [unknown, ProgramOutput] {
   try {
     return programNamed(program).run(state, input, host)
@@ -253,7 +257,7 @@ function writeToFirst(turn: Turn, record: PodRecord, id: string, text: string): 
   return { ...record, processes: withProcess(record.processes, said) }
 }
 
-/** What a process waited for before it still waits for, unless that has just come. */
+/** Keeps a pending timer, unless this input is that timer firing. */
 const kept = (instance: Process, input: ProgramInput, output: ProgramOutput): ProgramOutput =>
   output.wakeAt === undefined && instance.wakeAt !== undefined && input.type !== 'woke'
     ? { ...output, wakeAt: instance.wakeAt }
@@ -265,7 +269,7 @@ function asleep({ wakeAt: _woken, ...instance }: Process): Process {
   return instance
 }
 
-/** The process after it has handled an input: its state, what it printed, and what it waits for. */
+/** Applies a program's output to its process: state, logs, ports, memory and timers. */
 function applied(
   turn: Turn,
   record: PodRecord,
@@ -306,7 +310,7 @@ function applied(
   return instance.purpose.is === 'probe' ? changed : wakeProbes(turn, changed)
 }
 
-/** The kernel ends a process that takes more memory than its container may have. */
+/** Whether the process exceeds its container's memory limit and is OOM-killed. */
 function overLimit(record: PodRecord, instance: Process, memory: number): boolean {
   const name = containerById(record.runtime, instance.container)?.name
   const limit = name && containerNamed(record.pod, name)?.resources?.limits?.memory
@@ -314,7 +318,7 @@ function overLimit(record: PodRecord, instance: Process, memory: number): boolea
   return most > 0 && memory > most
 }
 
-/** An executable that the image brings, for a shell that runs it. */
+/** Finds an executable that the image provides. */
 const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram | undefined => {
   const own = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
   return own && programNamed(own.program)
@@ -343,7 +347,7 @@ export function signalContainer(
   return give(turn, record, container.id, { type: 'signal', signal })
 }
 
-/** Of processes that have ended the logs of containers are left, for all of them or for one container's. */
+/** Drops all process state except container logs, for one container or for all. */
 export const logsOnly = (processes: Processes, container?: string): Processes =>
   processes.flatMap((instance) => {
     if (container !== undefined && instance.container !== container) return instance
@@ -369,7 +373,7 @@ export function containerExited(
   return record.stopping[container.id] ? turn.podWorker.goOnAfterStopping(turn, noticed) : noticed
 }
 
-/** Another process in a running container: a probe, a hook, a session. */
+/** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */
 export function execute(
   turn: Turn,
   record: PodRecord,
@@ -390,7 +394,7 @@ export function execute(
 
 const REFUSED: FetchFailure = { error: 'refused' }
 
-/** Asks whoever serves this port in the pod. */
+/** Sends a request to the process that listens on the port. */
 export function askPod(turn: Turn, record: PodRecord, port: number, request: HttpRequest): Answered {
   const server = listenerOn(record, port)
   if (!server) return { record, answer: REFUSED, steady: true }

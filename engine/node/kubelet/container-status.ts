@@ -1,9 +1,9 @@
 /**
- * What is told about each container: waiting and why, running since when, or ended and how, and how its predecessor
- * ended. It is made of what the last listing showed, of the status told before, and of why the last try to start it failed.
+ * Builds each ContainerStatus from the last PLEG relist, the previous status, the last start failure and the probe
+ * results.
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (convertToAPIContainerStatuses), pkg/kubelet/prober/prober_manager.go
- * Left out: volume mounts' recursive read-only.
+ * Left out: recursive read-only mounts.
  */
 
 import type { Container, ContainerState, ContainerStatus } from '../../api/types.generated.ts'
@@ -31,7 +31,7 @@ const waitingState = (reason: string, message?: string): ContainerState => ({
 const CREATING = waitingState('ContainerCreating')
 const INITIALIZING = waitingState('PodInitializing')
 
-/** The zero time of Unix: what a container that never started says. */
+/** The startedAt of a container that never started. */
 const NEVER = '1970-01-01T00:00:00Z'
 
 const endedState = (container: ContainerRecord): ContainerState => ({
@@ -45,7 +45,7 @@ const endedState = (container: ContainerRecord): ContainerState => ({
   },
 })
 
-/** Containers that started in one second share their state. */
+/** Containers that started in the same second share one state object. */
 let lastRunning = { running: { startedAt: '' } } satisfies ContainerState
 
 function runningState(startedAt: string): ContainerState {
@@ -60,7 +60,7 @@ function stateOf(container: ContainerRecord, before: ContainerState): ContainerS
 
 type MountStatus = NonNullable<ContainerStatus['volumeMounts']>
 
-/** They never change, and all Pods of a template tell the same. */
+/** Memoized, because all Pods of a template report the same mounts. */
 const mountsTold = remembered(
   (mounts: NonNullable<Container['volumeMounts']>) =>
     mounts.map(({ name, mountPath, readOnly }) =>
@@ -72,7 +72,6 @@ function addMounts(status: StatusDraft, { volumeMounts }: Container): void {
   if (volumeMounts && volumeMounts.length > 0) status.volumeMounts = mountsTold(volumeMounts)
 }
 
-/** A status while it is being put together. */
 type StatusDraft = { -readonly [Key in keyof ContainerStatus]: ContainerStatus[Key] }
 
 const NO_STATUSES: readonly ContainerStatus[] = []
@@ -81,7 +80,7 @@ const NO_RESOURCES: NonNullable<ContainerStatus['resources']> = {}
 
 type Amounts = Readonly<Record<string, string>>
 
-/** What a running container was given. Limits stand in for requests that were not said, as they do in the pod's spec. */
+/** Sets the allocated and actual resources. `had` holds the old values during a resize. */
 function addResources(status: StatusDraft, { resources }: Container, had: ContainerStatus['resources']): void {
   const says = resources?.limits !== undefined || resources?.requests !== undefined
   if (says && resources.requests) status.allocatedResources = resources.requests as Amounts
@@ -140,7 +139,7 @@ function seenStatus(
   return status
 }
 
-/** A container that is to be started, and failed to: the failure is its state, what it was its last state. */
+/** Sets the waiting state after a failed start, and moves a terminated state to lastState. */
 function beWaiting(status: StatusDraft, failure: Failure): void {
   if (status.state?.terminated) status.lastState = status.state
   status.state = waitingState(failure.reason, failure.message)
@@ -169,7 +168,7 @@ function statusOf(
   return status
 }
 
-/** It runs, has never been started before, and nobody asks how it is. */
+/** Whether the container is in its first run and has no startup or readiness probe. */
 const isPlain = (
   { startupProbe, readinessProbe }: Container,
   { state, attempt }: ContainerRecord,
@@ -179,7 +178,7 @@ const isPlain = (
 
 const lastFirstRun = forgetful<Container, ContainerStatus>()
 
-/** Containers of one template that began in the same second tell the very same. */
+/** Fast path: containers of one template that started in the same second share a status object. */
 function firstRun(container: Container, latest: ContainerRecord): ContainerStatus {
   const last = lastFirstRun.get(container)
   const isSame =
@@ -198,7 +197,7 @@ function firstRun(container: Container, latest: ContainerRecord): ContainerStatu
 const isHeldBack = (record: PodRecord, { name, readinessProbe }: Container): boolean =>
   !readinessProbe && unmetNeedOf(record, name) !== ''
 
-/** Started and ready, as far as the probes say. */
+/** Sets `started` and `ready` from the probe results. */
 function beProbed(status: StatusDraft, record: PodRecord, container: Container, isInit: boolean): void {
   const { probes } = record
   const { state, containerID } = status
@@ -220,11 +219,11 @@ export const initStatuses = (record: PodRecord): readonly ContainerStatus[] => {
   )
 }
 
-/** In order of name, as upstream tells them. */
+/** Sorts by name, as upstream does. */
 const inOrder = (statuses: ContainerStatus[]): readonly ContainerStatus[] =>
   statuses.length < 2 ? statuses : statuses.sort((one, other) => (one.name < other.name ? -1 : 1))
 
-/** Of a pod that has just come: all of its template tell the same. */
+/** The initial statuses, shared by all Pods of a template. */
 const newStatuses = remembered((containers: readonly Container[]) =>
   inOrder(containers.map((container) => unseen(container, undefined, CREATING, false))),
 )
@@ -240,7 +239,7 @@ export function regularStatuses(record: PodRecord): readonly ContainerStatus[] {
   )
 }
 
-/** Nobody asks whether they are ready. */
+/** Ephemeral containers are never ready. */
 function ephemeralStatus(record: PodRecord, container: Container): ContainerStatus {
   const old = byName(record.status.ephemeralContainerStatuses, container.name)
   const { started: _started, ...status } = statusOf(record, container, old, false)

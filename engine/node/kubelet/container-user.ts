@@ -1,6 +1,5 @@
 /**
- * As whom a container's processes run: what the spec says, else what the image says, with the groups that the image's
- * /etc/group adds for that user.
+ * Resolves a container's user and groups from the securityContext, then from the image and its /etc/group.
  *
  * Upstream: containerd's WithUser and WithAdditionalGIDs
  */
@@ -36,7 +35,7 @@ function accountOf(content: ImageContent, user: string): Account | undefined {
 const groupOf = (content: ImageContent, group: string): number =>
   Number(accountRow(imageFiles(content), GROUP, group)?.[2] ?? group)
 
-/** Every Pod has such an object, and most are empty. */
+/** Every Pod has a securityContext object, and most are empty. */
 function saysSomething(shared: Pod['spec']['securityContext']): boolean {
   for (const _field in shared) return true
   return false

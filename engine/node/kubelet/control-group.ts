@@ -1,8 +1,8 @@
 /**
- * What a container reads about its limits in /sys/fs/cgroup: its share of processor time in each tenth of a second, and its memory.
+ * The cgroup v2 files in a container's /sys/fs/cgroup, derived from its requests and limits.
  *
- * Upstream: the kernel's control groups, version 2
- * Left out: every file but cpu.max, cpu.weight and memory.max.
+ * Upstream: Linux cgroup v2
+ * Left out: every file except cpu.max, cpu.weight and memory.max.
  */
 
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
@@ -15,27 +15,27 @@ type Resources = NonNullable<Container['resources']>
 
 export const PERIOD_MICROSECONDS = 100_000
 
-/** The kernel takes no less. */
+/** The kernel's minimum CFS quota, in microseconds. */
 const LEAST_QUOTA = 1000
 
 export const FEWEST_SHARES = 2
 const MOST_SHARES = 262_144
 
-/** What is asked for decides who goes first when processors are short. */
+/** Converts the CPU request to CPU shares. */
 export function sharesOf({ requests, limits }: Resources): number {
   const wanted = Math.floor((milliOf(requests?.cpu ?? limits?.cpu) * 1024) / 1000)
   return Math.min(Math.max(wanted, FEWEST_SHARES), MOST_SHARES)
 }
 
-/** The same from 1 to 10000. */
+/** Converts CPU shares to a cgroup v2 weight from 1 to 10000. */
 const weightOf = (resources: Resources): number =>
   1 + Math.floor(((sharesOf(resources) - FEWEST_SHARES) * 9999) / (MOST_SHARES - FEWEST_SHARES))
 
-/** Microseconds of each period; undefined: all there are. */
+/** The CFS quota in microseconds per period, or undefined without a CPU limit. */
 export const quotaOf = ({ limits }: Resources): number | undefined =>
   limits?.cpu === undefined ? undefined : Math.max(LEAST_QUOTA, (milliOf(limits.cpu) * PERIOD_MICROSECONDS) / 1000)
 
-/** What it has, which is not yet what it is to have while its Pod is resized. */
+/** The container's actual resources, which lag the spec during a resize. */
 export const resourcesOf = ({ had }: PodRecord, container: Container): Resources =>
   had[container.name] ?? container.resources ?? {}
 

@@ -1,5 +1,5 @@
 /**
- * activeDeadlineSeconds: how long a pod may be active on its machine. When the time is up the kubelet fails it, whatever it does.
+ * Enforces activeDeadlineSeconds: the kubelet fails a Pod that has been active for too long.
  *
  * Upstream: pkg/kubelet/active_deadline.go
  */
@@ -16,13 +16,13 @@ function deadline({ pod, status }: PodRecord): number | undefined {
   return started === undefined ? undefined : started + limit * 1000
 }
 
-/** Puts the end on the agenda, once. */
+/** Schedules the deadline. Called once per Pod. */
 export function deadlineOf(turn: Turn, record: PodRecord): void {
   const when = deadline(record)
   if (when !== undefined) at(turn, when, { type: 'deadline/passed', pod: record.pod.metadata.uid })
 }
 
-/** The pod as it is judged at every look: past its deadline it is failed, and its kubelet says so each time. */
+/** Marks the Pod as failed if its deadline has passed. As upstream, this records an Event on every sync. */
 export function evictedIfLate(turn: Turn, record: PodRecord): PodRecord {
   const when = deadline(record)
   if (when === undefined || turn.at.now < when) return record

@@ -1,6 +1,6 @@
 /**
- * What a Pod may write to the disk of its machine: as a whole, a container outside its volumes, or into an emptyDir. Nobody keeps it from writing
- * more, but its kubelet measures now and then, and ends a Pod that has gone too far.
+ * Local ephemeral storage eviction. Writes are not blocked; the kubelet measures usage periodically and evicts a Pod
+ * that exceeds an emptyDir, container or Pod limit.
  *
  * Upstream: pkg/kubelet/eviction/eviction_manager.go (localStorageEviction)
  * Left out: logs are not counted.
@@ -20,15 +20,15 @@ import { after, around, record as recordEvent, type Turn } from '../turn.ts'
 import { NONE, type PodRecord, withWorker } from './pod-record.ts'
 import { wake } from './pod-worker.ts'
 
-/** Disks are measured about once a minute. */
+/** The average delay until the next disk usage measurement. */
 const UNTIL_MEASURED: Millis = seconds(45)
 
 const GRACE_SECONDS = 1
 
-/** Such Pods, and those from files, are never evicted. */
+/** Critical Pods and static Pods are never evicted. */
 const CRITICAL_PRIORITY = 2_000_000_000
 
-/** What has been written over some files. What was left alone is not even looked at. */
+/** The size of the files that differ from `original`. Unchanged subtrees are skipped. */
 export function bytesOver(original: Files, files: Files): number {
   let bytes = 0
   visitDifferences(original, files, (_path, before, node) => {
@@ -37,7 +37,7 @@ export function bytesOver(original: Files, files: Files): number {
   return bytes
 }
 
-/** What a container has written over its image, in bytes. */
+/** The size of a container's writable layer, in bytes. */
 export const writtenBy = (
   { images }: Pick<Machine, 'images'>,
   { layers }: PodRecord,
@@ -50,7 +50,7 @@ interface Use {
   readonly complaint: (limit: string) => string
 }
 
-/** Everything that has a limit, in the order in which it is judged. */
+/** Lists usage against each limit, in upstream's order. */
 function uses(turn: Turn, record: PodRecord): readonly Use[] {
   const { pod, runtime } = record
   const volumes = (pod.spec.volumes ?? []).flatMap(({ name, emptyDir }) =>
@@ -87,7 +87,7 @@ function whyTooMuch(turn: Turn, record: PodRecord): string | undefined {
   return excess?.complaint(String(excess.limit))
 }
 
-/** Something was written. */
+/** Called after a write. Schedules a measurement if the Pod now exceeds a limit. */
 export function measureLater(turn: Turn, record: PodRecord): PodRecord {
   const { uid } = record.pod.metadata
   if (whyTooMuch(turn, record))
@@ -104,7 +104,7 @@ export function onDiskMeasured(turn: Turn, record: PodRecord): PodRecord {
   return wake(turn, withWorker(record, { phase: 'terminating', graceSeconds: GRACE_SECONDS, eviction }))
 }
 
-/** Of what took too much room nothing is kept, not even its logs. */
+/** Removes all of a Pod's containers with their logs and writable layers. */
 export const withoutContainers = (record: PodRecord): PodRecord => {
   const runtime = { ...record.runtime, containers: [] }
   return { ...record, runtime, seen: runtime, processes: NO_PROCESSES, layers: NONE }

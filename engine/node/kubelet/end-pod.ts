@@ -1,6 +1,6 @@
 /**
- * How a pod ends: its containers are asked to go, then its sandbox is stopped and the final status told; at the next look
- * what it had on the machine is cleared away, and if its deletion was asked for, the object goes for good.
+ * Pod termination: stops the containers and the sandbox, reports the final status, cleans up the node, and completes a
+ * pending deletion.
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncTerminatingPod, SyncTerminatedPod)
  */
@@ -24,7 +24,6 @@ import { deleteWhenDone, tellStatus } from './tell-status.ts'
 
 const STOPPING_SANDBOX: Millis = 100
 
-/** The pod is to go for good. */
 export function endPod(turn: Turn, record: PodRecord): PodRecord {
   const judged = evictedIfLate(turn, record)
   return killEverything(turn, tellStatus(turn, judged, generateStatus(turn, judged, false).status), 'end')
@@ -58,13 +57,13 @@ export function onSandboxStopped(turn: Turn, record: PodRecord): PodRecord {
   if (step.during === 'sync') return relistNow(turn, finished(turn, stopped))
   const judged = evictedIfLate(turn, { ...stopped, seen: stopped.runtime, relistAt: null })
   const told = tellStatus(turn, judged, generateStatus(turn, judged, true).status)
-  // At once: the scheduler gives its place away as soon as it hears that nothing of it runs any more.
+  // Release the resources now, because the scheduler reuses them as soon as it sees the terminal phase.
   hold(turn, record.pod, -1)
   roomWasMade(turn)
   return finished(turn, withWorker(told, { phase: 'terminated', again: true }))
 }
 
-/** Nothing of it runs any more; what it had is cleared away. */
+/** Cleans up after all containers have stopped. */
 export function podHasEnded(turn: Turn, record: PodRecord): PodRecord {
   const judged = evictedIfLate(turn, record)
   const last = tellStatus(turn, judged, withFinalPhase(judged, generateStatus(turn, judged, true).status))
@@ -74,13 +73,13 @@ export function podHasEnded(turn: Turn, record: PodRecord): PodRecord {
   return record.removed ? forgotten(turn, cleared) : deleteWhenDone(turn, cleared)
 }
 
-/** Its object went before it did: the kubelet has nothing more to do with it. */
+/** Schedules removal of the record of a Pod whose API object is already gone. */
 const forgotten = (turn: Turn, record: PodRecord): PodRecord => {
   after(turn, 0, { type: 'pod/forgotten', pod: record.pod.metadata.uid })
   return record
 }
 
-/** A pod that never came so far as to succeed or fail has failed. */
+/** A Pod that is terminated before reaching a terminal phase is Failed. */
 function withFinalPhase(record: PodRecord, status: PodStatus): PodStatus {
   if (isTerminalPhase(status.phase)) return status
   const containerStatuses = hadBegun(record) ? status.containerStatuses?.map(lost) : status.containerStatuses
@@ -105,7 +104,7 @@ const lost = (status: ContainerStatuses[number]): ContainerStatuses[number] =>
         },
       }
 
-/** Whether, as far as the delivered pod says, its init containers were done. */
+/** Whether the Pod's stored status shows that its init containers completed. */
 function hadBegun({ pod }: PodRecord): boolean {
   const inits = initContainersOf(pod)
   if (inits.length === 0) return true

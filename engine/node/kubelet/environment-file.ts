@@ -1,6 +1,6 @@
 /**
- * Variables that a file in a volume holds, written by an init container before the containers that want them begin: `NAME='value'`, in
- * single quotes, over as many lines as it takes.
+ * `fileKeyRef`: reads a variable from an env file in an emptyDir, typically written by an init container. Entries have
+ * the form `NAME='value'` and may span lines.
  *
  * Upstream: pkg/kubelet/util/env, pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables)
  */
@@ -11,12 +11,12 @@ import type { MissingReference } from './missing-reference.ts'
 
 const UNREADABLE: MissingReference = { problem: "couldn't parse env file" }
 
-/** A line that says nothing, or a whole value with what may stand behind it. A value before which there is a space is empty. */
+/** The line forms: blank or comment, a quoted value, and a space after `=`, which makes the value empty. */
 const NOTHING = /^[ \t]*(?:#[^\n]*)?(?:\n|$)/
 const QUOTED = /^[ \t]*([^=\s][^=\n]*)='([^']*)'[ \t]*(?:#[^\n]*)?(?:\n|$)/
 const SPACED = /^[ \t]*([^=\s][^=\n]*)=[ \t][^\n]*(?:\n|$)/
 
-/** The value of a name; empty if the file does not have it. */
+/** Returns the value of a variable, or '' if it is absent. */
 export function valueIn(text: string, name: string): string | MissingReference {
   for (let rest = text; rest !== ''; ) {
     const found = NOTHING.exec(rest) ?? QUOTED.exec(rest) ?? SPACED.exec(rest)

@@ -1,5 +1,5 @@
 /**
- * Variables that a container's spec takes from elsewhere one by one: from a ConfigMap, a Secret, a file, or its own Pod.
+ * Resolves `env[].valueFrom`: ConfigMap and Secret keys, env files and the downward API.
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables)
  */

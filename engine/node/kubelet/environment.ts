@@ -1,6 +1,6 @@
 /**
- * The environment of a container: its image's, what ConfigMaps and Secrets hold, what the spec says, and where the
- * Services are, with `$(NAME)` replaced by what came before.
+ * Builds a container's environment from the image, `envFrom`, `env` and Service variables, expanding `$(NAME)`
+ * references.
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables), third_party/forked/golang/expansion
  */
@@ -20,7 +20,7 @@ export interface DataHolder extends KubeObject {
   readonly binaryData?: Readonly<Record<string, string>>
 }
 
-/** `$(NAME)` is replaced if it is known, `$$` stands for a dollar sign. */
+/** Expands `$(NAME)` if it is defined. `$$` is a literal dollar sign. */
 export function expand(text: string, known: ReadonlyMap<string, string>): string {
   if (!text.includes('$')) return text
   return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
@@ -41,7 +41,7 @@ function wholeSource(turn: Turn, pod: Pod, source: EnvFromSource): Readonly<Reco
   return missing(`${configMapRef ? 'configmap' : 'secret'} "${reference?.name}" not found`)
 }
 
-/** Whole ConfigMaps and Secrets, in the order in which the spec names them. */
+/** Adds the `envFrom` sources in order. */
 function addSources(turn: Turn, container: Container, context: FieldContext, into: Map<string, string>): Found {
   for (const source of container.envFrom ?? []) {
     const values = wholeSource(turn, context.pod, source)
@@ -66,7 +66,7 @@ function addVariables(turn: Turn, container: Container, context: FieldContext, i
   return undefined
 }
 
-/** What the spec adds to an image's environment, or why it cannot be said. */
+/** The variables that the container spec defines, or the first unresolved reference. */
 export function containerEnvironment(
   turn: Turn,
   container: Container,
@@ -77,17 +77,17 @@ export function containerEnvironment(
   return isMissing(problem) ? problem : values
 }
 
-/** Whether a container's environment can be missing something. */
+/** Whether the environment refers to other objects and so can fail to resolve. */
 export const hasReferences = ({ env, envFrom }: Container): boolean =>
   envFrom !== undefined || (env?.some(({ valueFrom }) => valueFrom !== undefined) ?? false)
 
-/** What the spec says comes before the variables of Services, and in place of those of the same names. */
+/** Variables from the spec come first and override Service variables. */
 export function variablesOf({ own, services }: Inheritance): ReadonlyMap<string, string> {
   const ofServices = serviceVariables(services)
   return own.length === 0 ? ofServices : new Map([...own, ...ofServices, ...own])
 }
 
-/** Everything a process of the container finds: the image's, the spec's, and what the runtime adds. */
+/** The complete environment of a process: runtime defaults, the image's variables and the spec's. */
 export function processEnvironment(
   image: Environment,
   hostname: string,

@@ -1,7 +1,4 @@
-/**
- * Which program a command line runs: an executable of the image, or one of the shell's small programs. Words of runc for
- * what cannot be run.
- */
+/** Resolves a command to an executable of the image or a shell builtin, with runc's error messages. */
 import type { FileTree } from '../../images/file-tree.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { installedIn } from '../../images/registry/image-files.ts'
@@ -12,7 +9,7 @@ export const PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin
 
 const problem = (name: string, why: string): Executable => ({ problem: `exec: "${name}": ${why}` })
 
-/** Installed by somebody who was in the container before, or a script that the image brings. */
+/** Whether the executable is a file on the PATH, such as a script in the image or one installed at runtime. */
 const isAdded = (name: string, { shell }: ImageContent, tree: () => FileTree): boolean =>
   Boolean(shell) && PATH.some((place) => tree().stat(`${place}/${name}`))
 

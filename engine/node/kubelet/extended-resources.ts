@@ -1,5 +1,5 @@
 /**
- * What an administrator wrote into a Node's capacity, by hand or through a device plugin: its kubelet offers all of it to Pods.
+ * Copies extended resources from a Node's capacity to its allocatable.
  *
  * Upstream: pkg/kubelet/nodestatus/setters.go
  */

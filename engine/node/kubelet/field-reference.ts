@@ -1,6 +1,5 @@
 /**
- * What a pod may know about itself: its name, labels, addresses, node, and its containers' resources, as environment
- * variables or as files.
+ * The downward API: resolves `fieldRef` and `resourceFieldRef` for environment variables and volumes.
  *
  * Upstream: pkg/fieldpath, pkg/api/v1/resource/helpers.go
  */
@@ -14,13 +13,13 @@ export interface FieldContext {
   readonly pod: Pod
   readonly podIp: string
   readonly hostIp: string
-  /** What a container without limits may take. */
+  /** The default for containers without limits. */
   readonly allocatable: Capacity
 }
 
 const SUBSCRIPT = /^metadata\.(labels|annotations)\['(.*)'\]$/
 
-/** Every label on a line of its own: `app="x"`. */
+/** Formats one `key="value"` per line. */
 const lines = (map: Readonly<Record<string, string>> | undefined): string =>
   Object.entries(map ?? {})
     .sort(([one], [other]) => (one < other ? -1 : 1))
@@ -53,7 +52,10 @@ const ALLOCATABLE: Readonly<Record<string, (capacity: Capacity) => number>> = {
   'ephemeral-storage': ({ ephemeralBytes }) => ephemeralBytes,
 }
 
-/** Limits that are not set are the node's; requests that are not set are none. Rounded up to the divisor. */
+/**
+ * An unset limit defaults to the node's allocatable, and an unset request to 0. The result is rounded up after
+ * division.
+ */
 export function resourceValue(selector: ResourceFieldSelector, container: Container, context: FieldContext): string {
   const [which, ...rest] = selector.resource.split('.')
   const resource = rest.join('.')

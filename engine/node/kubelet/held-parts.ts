@@ -1,6 +1,6 @@
 /**
- * A container that mounts a part of a volume, by subPath, holds the very file that was there when it started. When the kubelet writes
- * the volume anew, that container goes on with the old one until it is started again.
+ * A subPath mount keeps the file that existed when its container started, so it does not see ConfigMap or Secret
+ * updates until a restart.
  */
 import type { VolumeMount } from '../../api/types.generated.ts'
 import type { Files } from '../../images/file-tree.ts'
@@ -12,10 +12,10 @@ type Volumes = PodRecord['volumes']
 export const isPart = ({ subPath, subPathExpr }: Omit<VolumeMount, 'name'>): boolean =>
   Boolean(subPath) || Boolean(subPathExpr)
 
-/** Under which name a volume is kept as one container found it; no volume's own name has a space. */
+/** The key of a container's snapshot of a volume. Volume names cannot contain spaces. */
 export const heldPart = (volume: string, containerId: string): string => `${volume} ${containerId}`
 
-/** What the running containers hold of volumes that are about to be written anew. */
+/** Snapshots the volumes that are about to be refreshed, for running containers that mount them by subPath. */
 export function heldParts({ pod, runtime, volumes }: PodRecord, renewed: ReadonlySet<string>): Volumes {
   const held: Record<string, Files> = {}
   for (const { id, name, state } of runtime.containers) {

@@ -1,8 +1,8 @@
 /**
- * Hooks: a command, a request or a pause right after a container has started, and before it is asked to go.
+ * The postStart and preStop lifecycle hooks, with exec, httpGet and sleep handlers.
  *
  * Upstream: pkg/kubelet/lifecycle/handlers.go
- * Left out: headers of HTTP hooks beyond those the spec names.
+ * Left out: HTTP headers other than those in the spec.
  */
 import type { LifecycleHandler } from '../../api/types.generated.ts'
 import { isFetchFailure } from '../../images/program.ts'
@@ -87,7 +87,7 @@ function runRequest(
   return asked
 }
 
-/** The hook is not waited for any longer; its command goes. */
+/** Kills the process of a preStop hook that timed out. */
 export const abandonHook = (record: PodRecord, container: ContainerRecord): PodRecord => ({
   ...record,
   processes: withoutProcess(record.processes, hookProcess(container, 'preStop')),

@@ -1,6 +1,5 @@
 /**
- * What a container calls itself and where it asks for names: /etc/hostname, /etc/hosts and /etc/resolv.conf, which the
- * kubelet writes for every pod.
+ * Generates a Pod's hostname, /etc/hosts and /etc/resolv.conf, following dnsPolicy and dnsConfig.
  *
  * Upstream: pkg/kubelet/kubelet_pods.go, pkg/kubelet/network/dns/dns.go
  */
@@ -81,7 +80,7 @@ function baseResolver(pod: Pod, identity: MachineIdentity): Resolver {
 
 const distinct = (list: readonly string[]): readonly string[] => [...new Set(list)]
 
-/** Options of the pod win over those of the same name. */
+/** The Pod's options override base options of the same name. */
 function mergeOptions(base: readonly string[], own: readonly string[]): readonly string[] {
   const nameOf = (option: string) => option.split(':', 1)[0]
   const kept = base.filter((option) => !own.some((other) => nameOf(other) === nameOf(option)))

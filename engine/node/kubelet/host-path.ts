@@ -1,8 +1,8 @@
 /**
- * Directories and files of the machine itself, as a hostPath volume shows them to a pod: they are there, or are made, or hold the pod back.
+ * hostPath volumes: type checks, creation of missing paths, and writing changes back to the host.
  *
  * Upstream: pkg/volume/hostpath
- * Left out: sockets and devices, which no machine has here.
+ * Left out: sockets and devices.
  */
 import type { Volume } from '../../api/types.generated.ts'
 import { ancestors, directory, type FileNode, type Files, normalPath, textFile } from '../../images/file-tree.ts'
@@ -34,7 +34,7 @@ const hostNode = ({ machine }: Turn, path: string): FileNode | undefined => file
 
 export const isOnHost = (turn: Turn, path: string): boolean => hostNode(turn, path) !== undefined
 
-/** What a hostPath type makes when there is nothing. */
+/** Creates the file or directory if it does not exist. */
 export function makeHostPath(turn: Turn, { path, type }: HostPath): void {
   const plain = normalPath(path)
   if (hostNode(turn, plain)) return
@@ -47,15 +47,15 @@ const putHost = (turn: Turn, path: string, node: FileNode): void => {
   turn.machine = { ...turn.machine, files: setSorted(turn.machine.files, path, node) }
 }
 
-/** Where a kubelet looks for pods of its own. */
+/** The staticPodPath. */
 export const MANIFESTS = '/etc/kubernetes/manifests'
 
-/** What somebody on the machine goes by: its settings, and the pods in files. */
+/** The host paths whose changes trigger `files/changed`. */
 const MINDED = ['/etc', KUBELET_CONFIG]
 
 const isWithin = (path: string, top: string): boolean => `${path}/`.startsWith(`${top}/`)
 
-/** Puts back what somebody changed below a path of the machine, and tells whoever goes by it. */
+/** Writes a changed subtree back to the host, and signals configuration changes. */
 export function keepHostFiles(turn: Turn, path: string, part: Files): void {
   turn.machine = { ...turn.machine, files: withPart(turn.machine, path, part) }
   if (MINDED.some((minded) => isWithin(path, minded) || isWithin(minded, path)))

@@ -1,4 +1,4 @@
-/** The image behind a volume, and what it means for containers that it is not to be had. */
+/** The contents and pull failures of image volumes. */
 import type { Container, Pod, Volume } from '../../api/types.generated.ts'
 import { type Files, noFiles } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
@@ -8,13 +8,13 @@ import type { Turn } from '../turn.ts'
 import { MARK } from './image-volume.ts'
 import type { Failure, StartResult } from './pod-record.ts'
 
-/** A volume that wants an image, in a container's words. */
+/** Represents an image volume as a container, so that it can use the same pull logic. */
 export function volumeAsContainer(pod: Pod, name: string): Container | undefined {
   const image = pod.spec.volumes?.find((volume) => volume.name === name.slice(MARK.length))?.image
   return image && { name, image: image.reference ?? '', ...(image.pullPolicy && { imagePullPolicy: image.pullPolicy }) }
 }
 
-/** Why a container cannot have one of its volumes. */
+/** The pull failure of an image volume that the container mounts. */
 export const volumeFailure = ({ volumeMounts = [] }: Container, results: readonly StartResult[]): Failure | undefined =>
   results.findLast(({ container, failure }) => failure && volumeMounts.some(({ name }) => container === MARK + name))
     ?.failure

@@ -1,17 +1,17 @@
 /**
- * Volumes that are what an image holds, read only. A kubelet sees at every look that their images are here, before it starts containers;
- * one that is not keeps the containers back that mount it.
+ * Image volumes. Each sync pulls their images before starting containers; a failed pull blocks the containers that
+ * mount the volume.
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go (getImageVolumes)
  */
 import type { Pod } from '../../api/types.generated.ts'
 
-/** In the line of what is to be started such an image has a name that no container can have. */
+/** Marks image volumes in the start queue. Container names cannot contain spaces. */
 export const MARK = 'volume '
 
 export const isImageVolume = (name: string): boolean => name.startsWith(MARK)
 
-/** What has to be here before these containers are started, and then they. */
+/** Prepends the Pod's image volumes to the start queue. */
 export function withImageVolumes({ spec }: Pod, containers: readonly string[]): readonly string[] {
   const volumes = spec.volumes?.filter(({ image }) => image)
   return volumes?.length ? [...volumes.map(({ name }) => MARK + name), ...containers] : containers

@@ -1,4 +1,4 @@
-/** Where the files belong that a process has changed: to its container, to a volume of its pod, or to the machine. */
+/** Writes a changed mount back to its source: the container's writable layer, a Pod volume or the host. */
 import { type Mount, noFiles } from '../../images/file-tree.ts'
 import type { Turn } from '../turn.ts'
 import { measureLater } from './disk-limits.ts'

@@ -1,6 +1,6 @@
 /**
- * Requests to servers in pods: a probe that asks its container, a process that asks its neighbour in the pod, a packet that
- * has found its way here. The server is a program; what the request changes in it stays changed.
+ * Delivers HTTP requests to servers in Pods, from probes, from other containers of the Pod, or from the network. State
+ * changes in the server persist.
  */
 import type { FetchFailure } from '../../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
@@ -30,7 +30,7 @@ export interface Answered {
 const isLocal = (record: PodRecord, host: string): boolean =>
   host === 'localhost' || host.startsWith('127.') || host === readySandbox(record.runtime)?.ip
 
-/** A process of the pod asks a host and port. Others than its own pod are reached by way of the cluster. */
+/** Sends a request from a process in the Pod. Nonlocal destinations go through the cluster network. */
 export function answerFor(
   turn: Turn,
   record: PodRecord,

@@ -1,9 +1,9 @@
 /**
- * A pod as a file of the machine describes it. The kubelet gives it what the API server and the scheduler would have: defaults, a
- * node, an id that follows from what is in the file, and the node's name behind its own, for every machine may have the same file.
+ * Reads static Pod manifests. The kubelet applies defaults, sets the node name, derives the UID from the content, and
+ * appends the node name to the Pod's name.
  *
  * Upstream: pkg/kubelet/config/{file,common}.go
- * Left out: manifests from a URL, lists of pods, the directory's own path in the configuration.
+ * Left out: manifests from a URL, PodLists, a custom staticPodPath.
  */
 import { readAs } from '../../api/decode-body.ts'
 import type { Draft } from '../../api/object.ts'
@@ -24,19 +24,18 @@ export const CONFIG_HASH = 'kubernetes.io/config.hash'
 
 const POD = { group: '', version: 'v1', kind: 'Pod', type: 'core.v1.Pod' } as const
 
-/** Ids are as long as a sum of MD5. */
+/** The length of an MD5 hash in hex. */
 const ID_LENGTH = 32
 
 const EVERYWHERE = { operator: 'Exists', effect: 'NoExecute' } as const
 
 interface Found {
   readonly path: string
-  /** Undefined where the file is none. */
+  /** Undefined if the file is not a valid Pod. */
   readonly pod?: Pod
   readonly problem?: string
 }
 
-/** The pod with all that its author need not say. */
 function placed(turn: Turn, path: string, draft: Draft): Pod {
   const { name: node } = turn.machine
   const { metadata, spec } = draft as unknown as Pod
@@ -64,7 +63,7 @@ function placed(turn: Turn, path: string, draft: Draft): Pod {
 
 const told = ({ field, message }: Problem): string => `${field}: ${message}`
 
-/** What is only in the API, where a kubelet does not look for pods of its own. */
+/** The API objects that a static Pod may not reference. */
 const OF_API = ['secrets', 'configmaps', 'persistentvolumeclaims']
 
 function referenceIn({ spec }: Pod): string | undefined {
@@ -72,7 +71,7 @@ function referenceIn({ spec }: Pod): string | undefined {
   return OF_API.find((resource) => refersTo(spec, resource))
 }
 
-/** What a file says: a pod, or why it is none. The kubelet reads its files again and again. */
+/** Decodes a manifest or returns the error. Memoized, because manifests are read repeatedly. */
 const draftIn = rememberedByText((text: string): Draft | string => {
   const parsed = parseYaml(text)
   if (!parsed.ok) return `couldn't parse as pod(yaml: ${parsed.problem.says})`
@@ -93,7 +92,7 @@ function podIn(turn: Turn, path: string, text: string): Found {
   return resource ? { path, problem: `static pods may not reference ${resource}` } : { path, pod }
 }
 
-/** What the kubelet finds in its directory. Hidden files are none of its business, nor are directories; all others are. */
+/** Reads every file in the manifest directory, except for hidden files and subdirectories. */
 export function manifestsOf(turn: Turn): readonly Found[] {
   const found: Found[] = []
   const from = `${MANIFESTS}/`

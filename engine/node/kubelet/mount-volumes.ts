@@ -1,9 +1,9 @@
 /**
- * Volumes of a pod, made ready before its sandbox: an empty directory, the contents of a ConfigMap or Secret, what the pod
- * may know about itself, or a directory of the machine; a claim is one of these in the end. A source that is missing holds the pod back.
+ * The volume manager: sets up a Pod's emptyDir, ConfigMap, Secret, downward API, projected and hostPath volumes before
+ * its sandbox. A missing source blocks the Pod.
  *
  * Upstream: pkg/volume/{emptydir,util}, pkg/kubelet/volumemanager
- * Left out: volumes of storage drivers that a pod names itself, and not by a claim.
+ * Left out: inline CSI and other in-tree driver volumes.
  */
 
 import type { Pod, Volume } from '../../api/types.generated.ts'
@@ -20,19 +20,19 @@ import { unclaimed, unmodelledSourceOf } from './volume-source.ts'
 
 export interface MountProblem {
   readonly volume: string
-  /** As the pod's Event says it. */
+  /** The message of the FailedMount Event. */
   readonly message: string
 }
 
-/** Kinds whose source may be missing. */
+/** Volume types whose source may be missing. */
 const NEEDS_LOOKING: readonly (keyof Volume)[] = ['configMap', 'secret', 'hostPath', 'projected']
 
-/** The token, the cluster's certificate and the namespace that every pod is given: always there. */
+/** The projected volume with the token, CA certificate and namespace. It can always be mounted. */
 export const isServiceAccountVolume = ({ name }: Volume): boolean => name.startsWith('kube-api-access-')
 
 const isTokens = (volume: Volume): boolean => volume.projected !== undefined && isServiceAccountVolume(volume)
 
-/** Why the first volume that cannot be mounted cannot. */
+/** Returns the error of the first volume that cannot be mounted. */
 export function mountProblem(turn: Turn, pod: Pod): MountProblem | undefined {
   for (const named of pod.spec.volumes ?? []) {
     if (isTokens(named)) continue
@@ -64,7 +64,7 @@ function hiddenName(turn: Turn, uid: string): string {
   return `..${time}.${1_000_000_000 + Math.floor(draw('volume', uid, now) * 3_000_000_000)}`
 }
 
-/** Files lie in a hidden directory to which `..data` points, so that an update changes all of them at once. */
+/** Writes files as upstream's AtomicWriter does: into a timestamped directory behind the `..data` symlink. */
 function projectedFiles(turn: Turn, content: Content, { metadata, spec }: Pod, mode: number): Files {
   const hidden = `/${hiddenName(turn, metadata.uid)}`
   const gid = spec.securityContext?.fsGroup ?? 0
@@ -85,11 +85,11 @@ function projectedFiles(turn: Turn, content: Content, { metadata, spec }: Pod, m
 export const isRendered = ({ configMap, secret, downwardAPI, projected }: Volume): boolean =>
   (configMap ?? secret ?? downwardAPI ?? projected) !== undefined
 
-/** Secrets and tokens never touch a disk. */
+/** Whether the volume is backed by tmpfs. */
 export const inMemory = ({ secret, projected, emptyDir }: Volume): boolean =>
   secret !== undefined || projected !== undefined || emptyDir?.medium === 'Memory'
 
-/** A rendered volume's files, as of now; undefined if a source is missing. */
+/** Generates the current files of a volume. Returns undefined if a source is missing. */
 export function renderVolume(turn: Turn, { pod, runtime }: PodRecord, volume: Volume): Files | undefined {
   const podIp = readySandbox(runtime)?.ip ?? ''
   const content = contentOf(turn, contextFor(turn, pod, podIp), volume)
@@ -98,13 +98,13 @@ export function renderVolume(turn: Turn, { pod, runtime }: PodRecord, volume: Vo
 
 const EMPTY_DIRECTORY: Files = setSorted(noFiles, '', directory(0o777))
 
-/** With fsGroup the directory is that group's, and what is made in it too. */
+/** With fsGroup, the directory belongs to that group and has the setgid bit. */
 function emptyDirectory({ spec }: Pod): Files {
   const gid = spec.securityContext?.fsGroup
   return gid === undefined ? EMPTY_DIRECTORY : setSorted(noFiles, '', { ...directory(0o2777), gid })
 }
 
-/** Rendered volumes are written when somebody reads them first; only what can be written to is kept from the start. */
+/** Sets up the Pod's volumes. The ServiceAccount token volume is generated on demand instead. */
 export function mountVolumes(turn: Turn, record: PodRecord): PodRecord {
   const volumes: Record<string, Files> = {}
   let any = false

@@ -1,4 +1,8 @@
-/** What a kubelet says when a sandbox gets no address. Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, and the plugins' own words */
+/**
+ * The error for a sandbox whose CNI setup failed.
+ *
+ * Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, and the CNI plugins' messages
+ */
 
 import { host } from '../host-part.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'

@@ -1,8 +1,8 @@
 /**
- * Fields of a pod that this machine reads and does nothing about. Whoever uses one of them hears of it once, as an Event on the pod;
- * volumes and probes that are not modelled say so where they are needed.
+ * Records a NotModelled Event for Pod fields that kubefold accepts but ignores. Unsupported volumes and probes are
+ * reported where they are used.
  *
- * Upstream: none; a real kubelet does all of this.
+ * Upstream: none; a real kubelet implements these fields.
  */
 import type { Container, Pod, PodSecurityContext, PodSpec, SecurityContext } from '../../api/types.generated.ts'
 import { record as recordEvent, type Turn } from '../turn.ts'
@@ -19,7 +19,7 @@ function noteOfPod(note: Note, spec: PodSpec): void {
   noteOfContext(note, securityContext)
 }
 
-/** A profile is looked for, and what it forbids is not. */
+/** A Localhost profile is not enforced. */
 function noteOfContext(note: Note, context: SecurityContext | PodSecurityContext | undefined): void {
   note('securityContext.seLinuxOptions', context?.seLinuxOptions)
   for (const name of ['appArmorProfile', 'seccompProfile'] as const)
@@ -43,7 +43,7 @@ function unmodelled(pod: Pod): readonly string[] {
   return found
 }
 
-/** The pod runs all the same. */
+/** The Pod runs regardless. */
 export function sayWhatIsNotModelled(turn: Turn, pod: Pod): void {
   const fields = unmodelled(pod)
   if (fields.length === 0) return

@@ -1,9 +1,9 @@
 /**
- * Whom the kernel ends first when a machine runs out of memory. It gives each process a point for each thousandth of the memory that
- * it uses, and adds what the kubelet says here: so a Pod's class of service decides, and within Burstable who uses more than he asked for.
+ * Computes oom_score_adj, which ranks containers for the kernel's OOM killer: by QoS class, and within Burstable by
+ * memory request.
  *
  * Upstream: pkg/kubelet/qos/policy.go
- * Left out: the kernel's choice itself; a container here is ended only at its own limit.
+ * Left out: node-level OOM kills; a container is killed only at its own limit.
  */
 
 import { amountOf } from '../../api/quantity-units.ts'
@@ -12,7 +12,6 @@ import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
 import { containersOf, initContainersOf, isSidecar } from './container-kind.ts'
 import { claimOf } from './pod-amounts.ts'
 
-/** Of the container that holds a Pod's network. */
 export const SANDBOX_OOM_SCORE = -998
 
 const GUARANTEED = -997
@@ -20,7 +19,7 @@ const BEST_EFFORT = 1000
 
 const requestOf = ({ resources }: Pick<Container, 'resources'>): number => amountOf(resources?.requests?.memory)
 
-/** What the Pod asks for beyond its containers, for each of them. */
+/** Each container's share of the pod-level memory request that exceeds the containers' requests. */
 function shareOfRest(pod: Pod): number {
   const { resources, ...spec } = pod.spec
   if (resources?.requests?.memory === undefined) return 0
@@ -28,13 +27,13 @@ function shareOfRest(pod: Pod): number {
   return Math.floor(rest / (containersOf(pod).length + initContainersOf(pod).length))
 }
 
-/** A sidecar does not go before those that it serves. */
+/** A sidecar must not be killed before the regular containers. */
 function countedRequest(pod: Pod, container: Container): number {
   const least = isSidecar(container) ? Math.min(...containersOf(pod).map(requestOf)) : 0
   return Math.max(requestOf(container), least) + shareOfRest(pod)
 }
 
-/** oom_score_adj, from -997 to 1000, on a machine with so many bytes. */
+/** Returns a score from -997 to 1000. `memoryBytes` is the node's capacity. */
 export function oomScoreOf(pod: Pod, container: Container, memoryBytes: number): number {
   const qosClass = qualityOfService(pod)
   if (qosClass === 'Guaranteed' || pod.spec.priorityClassName === 'system-node-critical') return GUARANTEED

@@ -1,6 +1,5 @@
 /**
- * The one word about a pod: Pending, Running, Succeeded or Failed. It follows from what each container does and from
- * whether it will be started again.
+ * Computes the Pod phase from the container states and restart policies.
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (getPhase)
  */
@@ -9,7 +8,6 @@ import { containersOf, initContainersOf, isSidecar, RESTARTING_ALL, restartsAfte
 
 export type Phase = 'Pending' | 'Running' | 'Succeeded' | 'Failed'
 
-/** How many containers are in which situation. */
 interface Tally {
   pendingInit: number
   failedInit: number
@@ -77,7 +75,7 @@ function countRegular(tally: Tally, pod: Pod, container: Container, status: Cont
   else tally.waiting++
 }
 
-/** `ended`: the kubelet has ended the pod, so nothing will be started again whatever the restart policy says. */
+/** `ended` means that the Pod is terminal, so no container restarts regardless of its policy. */
 export function phaseOf(
   pod: Pod,
   initStatuses: readonly ContainerStatus[],

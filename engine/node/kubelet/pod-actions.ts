@@ -1,6 +1,6 @@
 /**
- * What a synchronisation has to do, read off what the runtime was last seen to have: make a sandbox, end containers that
- * are condemned or changed, start the next init container, or start the regular ones.
+ * Computes what a sync must do, from the last observed runtime state: create a sandbox, kill changed or unhealthy
+ * containers, and start the next init container or the regular ones.
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go (computePodActions)
  */
@@ -25,7 +25,7 @@ import { needsRestart } from './resize.ts'
 export interface Kill {
   readonly container: ContainerRecord
   readonly message: string
-  /** The probe that condemned it, whose grace period may differ. */
+  /** The probe that failed, which may have its own grace period. */
   readonly probe?: 'liveness' | 'startup'
 }
 
@@ -33,7 +33,7 @@ export interface PodActions {
   readonly sandbox: 'none' | 'create'
   readonly kill: readonly Kill[]
   readonly start: readonly string[]
-  /** Nothing is left to run: what still runs is ended, and the sandbox with it. */
+  /** No container will run again, so the remaining ones and the sandbox are stopped. */
   readonly killPod: boolean
 }
 
@@ -47,7 +47,7 @@ const restartable = (container: Container, record: PodRecord): boolean => {
   return latest?.state !== 'exited' || restartsAfter(record.pod, container, latest.exitCode)
 }
 
-/** A new sandbox, unless everything in the old one has ended for good. */
+/** Creates a sandbox, unless no container will be restarted. */
 function forNewSandbox(record: PodRecord): PodActions {
   const { pod, seen } = record
   if (pod.spec.restartPolicy === 'Never' && seen.sandboxes.length > 0 && seen.containers.length > 0)
@@ -74,7 +74,7 @@ function judgeInit(record: PodRecord, container: Container): InitVerdict {
   return shouldRestart(record.pod, container, record.seen) ? 'start' : 'failed'
 }
 
-/** Goes through the init containers in order until one is not done. */
+/** Walks the init containers in order, up to the first incomplete one. */
 function initActions(record: PodRecord): {
   readonly start: string[]
   readonly done: boolean
@@ -95,7 +95,7 @@ function initActions(record: PodRecord): {
 
 const changedImage = (container: Container, latest: ContainerRecord): boolean => latest.image !== container.image
 
-/** Why a running container has to go, if it has to. */
+/** Returns the reason to kill a running container, if there is one. */
 function killOf(record: PodRecord, container: Container, latest: ContainerRecord): Kill | undefined {
   if (changedImage(container, latest))
     return { container: latest, message: `Container ${container.name} definition changed, will be restarted` }
@@ -110,13 +110,13 @@ function killOf(record: PodRecord, container: Container, latest: ContainerRecord
 const isRestarted = (record: PodRecord, container: Container, kill: Kill): boolean =>
   kill.probe === undefined || restartsAfter(record.pod, container, 1)
 
-/** Ephemeral containers that have never been tried. */
+/** Ephemeral containers that have never been started. */
 const newlyAdded = ({ pod, seen }: PodRecord): readonly string[] =>
   ephemeralContainersOf(pod)
     .filter(({ name }) => !latestContainer(seen, name))
     .map(({ name }) => name)
 
-/** Every container of a plain pod runs as it should: what most looks find. */
+/** Fast path: all containers are running as desired. */
 function runsAsWanted(record: PodRecord): boolean {
   const { pod, seen } = record
   if (pod.spec.initContainers || pod.spec.ephemeralContainers || !readySandbox(seen)) return false
@@ -134,20 +134,20 @@ export function podActions(record: PodRecord): PodActions {
   return { ...actions, start: [...newlyAdded(record), ...actions.start] }
 }
 
-/** A pod of which nothing has run yet, and in which nothing has to run before the rest. */
+/** Whether the Pod has no containers yet and no init containers. */
 const isNew = ({ pod: { spec, metadata }, seen }: PodRecord): boolean =>
   seen.containers.length === 0 && !spec.initContainers && metadata.deletionTimestamp === undefined
 
 const namesOf = remembered((containers: readonly Container[]): readonly string[] => containers.map(({ name }) => name))
 
-/** What a sandbox that has just been made is for: decided with the sandbox in sight. */
+/** The containers to start in a newly created sandbox. */
 export function containersToStart(record: PodRecord): readonly string[] {
   const { pod, seen, runtime } = record
   if (isNew(record) && !pod.spec.ephemeralContainers) return namesOf(containersOf(pod))
   return podActions({ ...record, seen: { ...seen, sandboxes: runtime.sandboxes } }).start
 }
 
-/** For the containers that the pod was made with. */
+/** The actions for init and regular containers. */
 function lastingActions(record: PodRecord): PodActions {
   const { pod, seen } = record
   const sandbox = readySandbox(seen) ? 'none' : 'create'

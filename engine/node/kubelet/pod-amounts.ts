@@ -1,6 +1,6 @@
 /**
- * What a pod as a whole asks for and may take: the sum over its containers, or what its largest init container needs
- * while nothing else runs, and its overhead.
+ * Computes a Pod's total requests and limits: the sum over its containers and sidecars or the peak during
+ * initialization, whichever is higher. Pod-level resources override it.
  *
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
  */
@@ -49,7 +49,7 @@ function total(pod: Pod, which: Which): Map<string, number> {
   return sum
 }
 
-/** Amounts keep the spelling of the only container that names them. */
+/** Formats the totals. A single container's quantities keep their original spelling. */
 function written(pod: Pod, which: Which): Amounts {
   const only = containersOf(pod).length === 1 && initContainersOf(pod).length === 0 && !pod.spec.resources
   if (only) return claim(containersOf(pod)[0]!, which)
@@ -64,14 +64,11 @@ export interface Claim {
   readonly ephemeralBytes: number
 }
 
-/**
- * What the resources of a pod follow from, when that is a single object: pods of one template share it, and what was worked out for one
- * holds for all.
- */
+/** The resources object of a single-container Pod. Pods of one template share it, so it is a good cache key. */
 const onlyResources = ({ spec }: Pod): Container['resources'] =>
   spec.containers.length === 1 && !spec.initContainers && !spec.resources ? spec.containers[0]!.resources : undefined
 
-/** Remembers by what the answer follows from, else by the pod's spec. */
+/** Memoizes by the shared resources object if there is one, and otherwise by the Pod spec. */
 function rememberedOf<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answer {
   const answers = forgetful<object, { readonly answer: Answer }>()
   return (pod) => {
@@ -84,7 +81,7 @@ function rememberedOf<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answ
   }
 }
 
-/** What the pod requests of a machine. */
+/** The Pod's effective requests. */
 export const claimOf = rememberedOf((pod): Claim => {
   const requests = total(pod, 'requests')
   return {
@@ -105,7 +102,7 @@ const asksNothing = (pod: Pod): boolean =>
   containersOf(pod).every(({ resources }) => !resources?.requests && !resources?.limits) &&
   initContainersOf(pod).every(({ resources }) => !resources?.requests && !resources?.limits)
 
-/** The pod's share as its status tells it. */
+/** The pod-level `resources` and `allocatedResources` of the status. */
 export const podAmounts = rememberedOf((pod): Share => {
   if (asksNothing(pod)) return NO_AMOUNTS
   const requests = written(pod, 'requests')

@@ -1,7 +1,7 @@
 /**
- * What reaches the kubelet about its pods: a new one, one that changed, one that is to go, one that is gone.
+ * The kubelet's handlers for Pod watch events: additions, updates, graceful deletions and removals.
  *
- * Upstream: pkg/kubelet/kubelet.go (syncLoopIteration, HandlePodAdditions and its like)
+ * Upstream: pkg/kubelet/kubelet.go (syncLoopIteration, HandlePodAdditions and related handlers)
  */
 
 import type { Pod } from '../../api/types.generated.ts'
@@ -48,7 +48,7 @@ export function updated(turn: Turn, known: PodRecord, pod: Pod): PodRecord {
   return record.worker.phase === 'syncing' ? wake(turn, record) : record
 }
 
-/** A Pod that changed has its volumes mounted anew at the next look. */
+/** The delay before downward API volumes reflect a metadata change. */
 const REMOUNT = seconds(1)
 
 const refreshing = ({ metadata }: Pod) => ({ type: 'volumes/refreshed', pod: metadata.uid }) as const
@@ -56,7 +56,7 @@ const refreshing = ({ metadata }: Pod) => ({ type: 'volumes/refreshed', pod: met
 const wordsChanged = (old: Pod, pod: Pod): boolean =>
   old.metadata.labels !== pod.metadata.labels || old.metadata.annotations !== pod.metadata.annotations
 
-/** Whether a volume tells the Pod's own labels and annotations. */
+/** Whether the Pod has a downward API volume. */
 const showsItself = ({ spec }: Pod): boolean =>
   (spec.volumes ?? []).some(
     ({ downwardAPI, projected }) => downwardAPI || projected?.sources?.some((source) => source.downwardAPI),
@@ -76,7 +76,7 @@ function beginDeletion(turn: Turn, record: PodRecord): PodRecord {
   return phase === 'terminating' ? ending : wake(turn, ending)
 }
 
-/** The object is gone; what still runs is ended, quickly. */
+/** Handles removal of the API object by terminating whatever still runs. */
 export function removed(turn: Turn, { metadata }: Pod): void {
   const record = recordOf(turn, metadata.uid)
   if (!record) return

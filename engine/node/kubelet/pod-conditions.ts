@@ -1,6 +1,6 @@
 /**
- * The conditions a kubelet keeps on a pod: whether its sandbox is there, its init containers are done, its containers
- * are ready, and the pod as a whole is, which also asks the readiness gates that others set. Conditions of others are left alone.
+ * Generates the Pod conditions that the kubelet owns: PodReadyToStartContainers, Initialized, ContainersReady and
+ * Ready, including readiness gates. Other conditions are preserved.
  *
  * Upstream: pkg/kubelet/status/generate.go
  */
@@ -19,11 +19,11 @@ export interface ConditionDraft {
   readonly status: 'True' | 'False' | 'Unknown'
   readonly reason?: string
   readonly message?: string
-  /** It says when it was looked at. */
+  /** Sets lastProbeTime. */
   readonly probed?: true
 }
 
-/** Drafts are few: each is one object, by which what is made of it is known again. */
+/** Drafts are interned, so that they can serve as cache keys. */
 const yes = rememberedByText((type): ConditionDraft => ({ type, status: 'True' }))
 
 const no = (type: string, reason?: string, message?: string): ConditionDraft => ({
@@ -42,13 +42,13 @@ const CONTAINERS_READY = yes('ContainersReady')
 
 const UNREADY = ['ContainersReady', 'ContainersNotReady'] as const
 
-/** By the names of those that are not ready, as they are told. */
+/** Memoized by the space-separated names of the unready containers. */
 const unready = rememberedByText((names) => no(...UNREADY, complaint('unready', { unknown: [], lacking: [names] })))
 
 const named = (statuses: readonly ContainerStatus[], name: string): ContainerStatus | undefined =>
   statuses.find((status) => status.name === name)
 
-/** Containers without a status, and those that are not there yet. */
+/** Containers without a status, and containers that do not meet the condition. */
 interface Missing {
   readonly unknown: readonly string[]
   readonly lacking: readonly string[]
@@ -108,7 +108,7 @@ export function containersReady(
   return unready(lacking.length === 1 ? lacking[0]! : lacking.join(' '))
 }
 
-/** A pod whose containers are not ready is not ready for the same reason. */
+/** Derives Ready from ContainersReady, with the same reason. */
 const likeContainers = remembered((containers: ConditionDraft): ConditionDraft => ({ ...containers, type: 'Ready' }))
 
 export function podReady(pod: Pod, conditions: readonly PodCondition[], containers: ConditionDraft): ConditionDraft {
@@ -129,7 +129,7 @@ export function initialized(
   if (phase === 'Succeeded') return INITIALIZED_AND_DONE
   if (inits.length === 0) return yes('Initialized')
   const missing = missingOf(inits, initStatuses, ({ started, ready }, init) => (isSidecar(init) ? started! : ready))
-  // What has been initialized stays so, even while all of it begins anew.
+  // A Pod stays initialized, even while all its containers restart.
   const isDone =
     !isMissing(missing) ||
     statuses.some(({ state }) => state?.running ?? state?.terminated) ||
@@ -140,10 +140,10 @@ export function initialized(
 export const readyToStart = (hasSandbox: boolean): ConditionDraft =>
   hasSandbox ? yes('PodReadyToStartContainers') : NO_SANDBOX
 
-/** There only while they are true. */
+/** Conditions that are present only while true. */
 const PASSING: ReadonlySet<string> = new Set(['PodResizePending', 'PodResizeInProgress'])
 
-/** The conditions of the new status: drafts get the time of the change, others' conditions stay as they are. */
+/** Merges drafts into the old conditions, setting transition times and keeping other owners' conditions. */
 export function mergeConditions(
   old: readonly PodCondition[],
   drafts: readonly ConditionDraft[],
@@ -156,7 +156,7 @@ export function mergeConditions(
   return isSameList(merged, old) ? old : sharedList(merged)
 }
 
-/** The last list that begins with a condition: many pods have the very same ones. */
+/** Interns condition lists by their first element, because many Pods have identical ones. */
 const lastLists = new WeakMap<PodCondition, readonly PodCondition[]>()
 
 function sharedList(made: readonly PodCondition[]): readonly PodCondition[] {
@@ -191,7 +191,7 @@ export function mergedCondition(
   return conditionSince(draft, generation, now, old && old.status === draft.status ? old.lastTransitionTime : now)
 }
 
-/** What was last made of each draft: what changes for many pods in one second is one object for all of them. */
+/** Interns the last condition built from each draft, so that Pods that transition in the same second share it. */
 const lastMade = new WeakMap<ConditionDraft, PodCondition>()
 
 function conditionSince(
@@ -215,7 +215,7 @@ function conditionSince(
   return made
 }
 
-/** The conditions with this one changed, in its place. */
+/** Replaces one condition in place, or prepends it. */
 export function withCondition(
   old: readonly PodCondition[],
   draft: ConditionDraft,

@@ -1,7 +1,6 @@
 /**
- * What a kubelet keeps about one pod: the pod as last delivered, what the runtime has of it, what the kubelet last saw of that (an
- * older pointer to the same records), the status it last told, and where its worker is. The worker is a sequence
- * that has to wait between its steps, so the step it is at is data.
+ * The kubelet's state for one Pod: the latest spec, the runtime state, the PLEG's view of it, the status, and the pod
+ * worker. A sync waits between steps, so its current step is stored as data.
  *
  * Upstream: pkg/kubelet/pod_workers.go, pkg/kubelet/status/status_manager.go
  */
@@ -13,64 +12,64 @@ import { NO_PROCESSES, NO_RUNTIME, type PodRuntime, type Processes } from '../ru
 import type { BackOff } from './back-off.ts'
 import type { ProbeWorkers } from './probe-worker.ts'
 
-/** Why a container that should run does not: the reason and message of its waiting state. */
+/** The reason and message of a container's waiting state. */
 export interface Failure {
   readonly reason: string
   readonly message: string
 }
 
 export interface Eviction extends Failure {
-  /** The pod has failed whatever its containers say. */
+  /** The Pod is Failed regardless of its containers' exit codes. */
   readonly fails?: true
 }
 
-/** How one container fared in a synchronisation; no failure: it was started. */
+/** The outcome of starting one container in a sync. */
 export interface StartResult {
   readonly container: string
   readonly failure?: Failure
 }
 
 export type Step =
-  /** Volumes are not there yet. */
+  /** Waiting for volumes. */
   | { readonly is: 'mounting'; readonly volume: string; readonly tries: number; readonly retryAt: Millis }
   | { readonly is: 'sandbox'; readonly attempt: number }
-  /** Containers are being ended, after which others are started. */
+  /** Killing containers, before starting those in `start`. */
   | { readonly is: 'killing'; readonly start: readonly string[] }
   | {
       readonly is: 'starting'
       readonly queue: readonly string[]
       readonly results: readonly StartResult[]
-      /** The first of the queue is being ended because its postStart hook failed. */
+      /** Set while the head of the queue is being killed because its postStart hook failed. */
       readonly failing?: Failure
     }
-  /** One of its containers makes all of them begin anew. */
+  /** A RestartAllContainers rule is in progress. */
   | { readonly is: 'restarting' }
-  /** All containers are being ended and the sandbox after them, within a synchronisation or for good. */
+  /** Stopping all containers and then the sandbox, during a sync or during termination. */
   | { readonly is: 'ending'; readonly during: 'sync' | 'end' }
 
 export interface Worker {
-  /** `ended`: nothing is left of it on the machine. `rejected`: it was never taken. */
+  /** `ended` means that cleanup is complete; `rejected` means that the Pod failed admission. */
   readonly phase: 'syncing' | 'terminating' | 'terminated' | 'ended' | 'rejected'
-  /** What the worker waits for; null: nothing, it is idle. */
+  /** The step in progress, or null when idle. */
   readonly step: Step | null
-  /** Something came up while it was busy. */
+  /** An update arrived while the worker was busy. */
   readonly again: boolean
-  /** When it last finished; null: never. */
+  /** When the last sync finished. */
   readonly syncedAt: Millis | null
-  /** When it wants to look again; null: when something happens. */
+  /** When the next sync is scheduled. */
   readonly dueAt: Millis | null
   readonly graceSeconds: number | null
-  /** Why the kubelet itself ended the pod. */
+  /** Set if the kubelet itself terminated the Pod. */
   readonly eviction: Eviction | null
 }
 
-/** A container that has been asked to go. */
+/** A container that is being stopped. */
 export interface Stopping {
   readonly since: Millis
   readonly graceSeconds: number
-  /** Its hook runs; it waits until the containers it serves are gone; it has been told to go. */
+  /** Running its preStop hook, waiting for its turn as a sidecar, or sent the stop signal. */
   readonly stage: 'hook' | 'waiting' | 'signalled'
-  /** When the stage is over: the hook is given up, or SIGKILL comes. */
+  /** When the hook is abandoned or SIGKILL is sent. */
   readonly deadline: Millis
 }
 
@@ -78,28 +77,28 @@ export interface PodRecord {
   readonly pod: Pod
   readonly worker: Worker
   readonly runtime: PodRuntime
-  /** The runtime's records as of the last listing. */
+  /** The runtime state as of the last PLEG relist. */
   readonly seen: PodRuntime
-  /** When the next listing will notice something; null: there is nothing to notice. */
+  /** When the next PLEG relist will detect a change, or null if there is none. */
   readonly relistAt: Millis | null
-  /** What the kubelet holds to be so. */
+  /** The kubelet's current status for the Pod. */
   readonly status: PodStatus
-  /** What the API server has been told, or is just being told. */
+  /** The reported status: the last one sent to the API server. */
   readonly told: PodStatus
-  /** A telling is under way; the next waits for its answer. */
+  /** Whether a status update is in flight. */
   readonly telling: boolean
-  /** A new size for which there is no room yet, and why. */
+  /** A deferred resize and its reason. */
   readonly wanted: { readonly pod: Pod; readonly why: Failure } | null
-  /** By container name: what it still has, when it is to be given another share. */
+  /** The actual resources of containers with a resize in progress, by name. */
   readonly had: Readonly<Record<string, ResourceRequirements>>
   /** The API object is gone. */
   readonly removed: boolean
-  /** Of a pod that comes from a file: the uid of its mirror in the API, or null where there is none. */
+  /** For a static Pod, the UID of its mirror Pod, or null if there is none. */
   readonly mirror?: string | null
   readonly processes: Processes
-  /** What containers wrote outside volumes, by container id. */
+  /** The writable layers, by container ID. */
   readonly layers: Layers
-  /** The contents of the pod's own volumes, by name; see also `heldPart`. */
+  /** The contents of the Pod's volumes by name, and subPath snapshots (see `snapshotKey`). */
   readonly volumes: Readonly<Record<string, Files>>
   readonly mounted: boolean
   /** By container name. */
@@ -165,7 +164,7 @@ const isSame = (one: Worker, other: Worker): boolean =>
 
 const either = <T>(now: T | undefined, before: T): T => (now === undefined ? before : now)
 
-/** The same record if its worker is like that already. */
+/** Updates the worker. Returns the same record if nothing changes. */
 export function withWorker(record: PodRecord, change: Partial<Worker>): PodRecord {
   const { worker: old } = record
   const worker: Worker = {
@@ -180,7 +179,7 @@ export function withWorker(record: PodRecord, change: Partial<Worker>): PodRecor
   return isSame(old, worker) ? record : { ...record, worker }
 }
 
-/** The map with one entry more or changed, or, for undefined, without it. */
+/** Sets an entry, or deletes it if `value` is undefined. */
 export function withEntry<T>(map: Readonly<Record<string, T>>, key: string, value: T | undefined): typeof map {
   if (value !== undefined) return { ...map, [key]: value }
   if (map[key] === undefined) return map

@@ -1,8 +1,8 @@
 /**
- * The whole status of a pod, as its kubelet tells it. An unchanged part stays the very same object everywhere.
+ * Generates the PodStatus. Unchanged parts keep their object identity.
  *
  * Upstream: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus), pkg/kubelet/status/status_manager.go
- * Left out: status.resources of cgroups (what was asked for is told), dual-stack addresses.
+ * Left out: reading status.resources from cgroups (the requested values are reported); dual-stack addresses.
  */
 
 import { equalJson } from '../../api/equal.ts'
@@ -28,13 +28,13 @@ const NO_CONDITIONS: Conditions = []
 
 export interface Generated {
   readonly status: PodStatus
-  /** What the phase is or will be once the pod has been ended. */
+  /** The computed phase. `status.phase` lags it until the containers have stopped. */
   readonly phase: Phase
 }
 
 type Statuses = readonly ContainerStatus[]
 
-/** A list keeps being the same object while its elements do, and each element while it says the same. */
+/** Reuses the old list and its elements where they are equal. */
 function sameList(old: Statuses | undefined, made: Statuses): Statuses {
   if (old === made || old?.length !== made.length) return made
   if (made.length === 1) return sameStatus(old[0]!, made[0]!) ? old : made
@@ -48,7 +48,7 @@ function sameList(old: Statuses | undefined, made: Statuses): Statuses {
   return isSame ? old : kept
 }
 
-/** What was last told of containers that wait, and of those that run. */
+/** The latest statuses of a template's containers, while waiting and while running. */
 interface LastTold {
   waiting: Statuses | undefined
   running: Statuses | undefined
@@ -56,7 +56,7 @@ interface LastTold {
 
 const lastTold = forgetful<readonly Container[], LastTold>()
 
-/** Pods of a template whose containers began in the same second tell the very same of them. */
+/** Interns statuses, so that Pods of a template that started in the same second share them. */
 function sharedStatuses(containers: readonly Container[], made: Statuses): Statuses {
   let told = lastTold.get(containers)
   if (!told) {
@@ -68,7 +68,6 @@ function sharedStatuses(containers: readonly Container[], made: Statuses): Statu
     : (told.waiting = sameList(told.waiting, made))
 }
 
-/** Statuses have a fixed, shallow shape, and their states are compared by what is in them. */
 function sameStatus(one: ContainerStatus, other: ContainerStatus): boolean {
   if (one === other) return true
   return (
@@ -109,16 +108,15 @@ const sameEnd = (one: End, other: End): boolean =>
   one?.finishedAt === other?.finishedAt &&
   one?.reason === other?.reason
 
-/** The phase that is told: one that means the end waits until the pod's containers are known to be gone. */
+/** A terminal phase is reported only after all containers have stopped. */
 function toldPhase(record: PodRecord, phase: Phase, ended: boolean): Phase {
   if (!isTerminalPhase(phase) || ended || isTerminalPhase(record.status.phase)) return phase
   return (record.status.phase as Phase | undefined) ?? 'Pending'
 }
 
-/** A status while it is being put together. */
 type StatusDraft = { -readonly [Key in keyof PodStatus]: PodStatus[Key] }
 
-/** The address stays told after the sandbox is gone. */
+/** The Pod IP stays in the status after the sandbox is gone. */
 function addAddress(status: StatusDraft, record: PodRecord, hostAddress: string): void {
   const old = record.status.podIP
   const sandbox = readySandbox(record.seen)
@@ -127,7 +125,7 @@ function addAddress(status: StatusDraft, record: PodRecord, hostAddress: string)
   status.podIP = ip
 }
 
-/** `ended`: all containers are known to have stopped for good. */
+/** `ended` means that all containers have stopped permanently. */
 export function generateStatus(turn: Turn, record: PodRecord, ended: boolean): Generated {
   const { pod, status: old } = record
   const now = timestamp(turn.at.now)
@@ -149,7 +147,7 @@ export function generateStatus(turn: Turn, record: PodRecord, ended: boolean): G
     containerStatuses: regular,
     resources: resources!,
   }
-  // Pods from files have no generations.
+  // Static Pods have no generation.
   if (record.mirror !== undefined) delete status.observedGeneration
   if (allocatedResources) status.allocatedResources = allocatedResources
   if (initContainersOf(pod).length > 0) status.initContainerStatuses = inits
@@ -164,7 +162,10 @@ export function generateStatus(turn: Turn, record: PodRecord, ended: boolean): G
   return hasRestartRules(pod) ? withRestartOfAll(turn, record, generated) : generated
 }
 
-/** What is set aside for the pod, and what it has. Of memory it goes on telling what it was first given: no control group knows more. */
+/**
+ * The Pod's allocated and actual resources. The memory request keeps its initial value, because cgroups do not record
+ * it.
+ */
 function amounts(record: PodRecord): Pick<PodStatus, 'resources' | 'allocatedResources'> {
   const aside = podAmounts(record.pod)
   const { resources } = isResizing(record) ? podAmounts(actualPod(record)) : aside
@@ -174,7 +175,7 @@ function amounts(record: PodRecord): Pick<PodStatus, 'resources' | 'allocatedRes
   return { ...aside, resources: { ...resources, requests: { ...resources?.requests, memory: told } } }
 }
 
-/** What the conditions of a pod follow from that has neither init containers nor gates. */
+/** The inputs and result of computing conditions, for a Pod without init containers or readiness gates. */
 interface Basis {
   readonly before: Conditions
   readonly phase: Phase
@@ -184,7 +185,7 @@ interface Basis {
   readonly conditions: Conditions
 }
 
-/** By what is told of the containers: pods that tell the same of them, and had the same conditions, go on sharing these. */
+/** Keyed by container statuses, so that identical Pods share their conditions. */
 const lastConditions = forgetful<Statuses, Basis>()
 
 function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, phase: Phase, now: string): Conditions {
@@ -215,7 +216,6 @@ function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, ph
   return conditions
 }
 
-/** A kubelet that has the pod knows that it was scheduled. */
 const SCHEDULED = { type: 'PodScheduled', status: 'True' } as const
 
 const OWN: ReadonlySet<string> = new Set([
@@ -228,7 +228,7 @@ const OWN: ReadonlySet<string> = new Set([
   'AllContainersRestarting',
 ])
 
-/** The kubelet's own conditions as it last told them, and everyone else's as last delivered. */
+/** Combines the kubelet's own conditions with the latest conditions of other owners. */
 function currentConditions({ pod, status }: PodRecord): readonly PodCondition[] {
   const told = status.conditions ?? NO_CONDITIONS
   const delivered = pod.status?.conditions ?? NO_CONDITIONS
@@ -241,7 +241,7 @@ function currentConditions({ pod, status }: PodRecord): readonly PodCondition[] 
 const sameCondition = (one: PodCondition, other: PodCondition): boolean =>
   one.type === other.type && one.status === other.status && one.reason === other.reason
 
-/** Keys of a status that the kubelet tells. */
+/** The status fields that the kubelet owns. */
 export const TOLD = [
   'observedGeneration',
   'phase',
@@ -257,12 +257,12 @@ export const TOLD = [
   'resources',
 ] as const
 
-/** In whatever order. */
+/** Compares conditions, ignoring order. */
 const sameConditions = (old: readonly PodCondition[], made: readonly PodCondition[]): boolean =>
   old === made ||
   (old.length === made.length && made.every((condition) => equalJson(condition, conditionOf(old, condition.type))))
 
-/** Whether there is something to tell: what others write into a status the kubelet does not repeat. */
+/** Whether any field that the kubelet owns has changed. */
 export const isNews = (old: PodStatus, made: PodStatus): boolean =>
   old !== made &&
   (old.phase !== made.phase ||

@@ -11,7 +11,7 @@ import { recordFrom } from './resting-pod.ts'
 import { deliveredPod } from './size.ts'
 import { onMirrorChange } from './static-pods.ts'
 
-/** Whether a kubelet learns anything from a change: not of Pods that are on no node yet, and mostly one has told it itself. */
+/** Filters out events for unscheduled Pods and echoes of the kubelet's own status updates. */
 export function isNewsToKubelets({ before, after }: Change): boolean {
   const old = before as Pod | undefined
   const pod = after as Pod | undefined

@@ -1,9 +1,10 @@
 /**
- * Each pod has a worker that does one thing at a time: it synchronises, later ends the pod, and at last clears up. News
- * that comes while it is busy makes it look once more; and it never acts on a listing older than its own last deed.
+ * The pod worker and the PLEG (Pod lifecycle event generator). A worker runs one operation at a time: sync, terminate,
+ * then clean up. An update that arrives while it is busy queues another sync, and it never acts on a relist older than
+ * its last action.
  *
  * Upstream: pkg/kubelet/pod_workers.go, pkg/kubelet/container/cache.go (GetNewerThan)
- * Left out: the periodic look every minute when nothing has changed, which would find nothing to do.
+ * Left out: the periodic resync every minute, which would have nothing to do.
  */
 
 import { type Millis, seconds } from '../../std/time.ts'
@@ -16,7 +17,7 @@ function due(turn: Turn, record: PodRecord, when: Millis): PodRecord {
   return withWorker(record, { dueAt: when })
 }
 
-/** There is a reason to look at the pod. `fresh`: it has just been listed. */
+/** Requests a sync. `fresh` means that the runtime state was just relisted. */
 export function wake(turn: Turn, record: PodRecord, fresh = false): PodRecord {
   const { step, syncedAt } = record.worker
   if (step) return record.worker.again ? record : withWorker(record, { again: true })
@@ -24,7 +25,7 @@ export function wake(turn: Turn, record: PodRecord, fresh = false): PodRecord {
   return turn.podWorker.run(turn, record)
 }
 
-/** The worker has done what it began. `again`: when to look next, if nothing happens before. */
+/** Ends the current operation. `requeueAfter` schedules the next sync. */
 export function finished(turn: Turn, record: PodRecord, lookAfter?: Millis): PodRecord {
   const wanted = record.worker.again
   const idle = withWorker(record, { step: null, again: false, syncedAt: turn.at.now, dueAt: null })
@@ -32,7 +33,7 @@ export function finished(turn: Turn, record: PodRecord, lookAfter?: Millis): Pod
   return lookAfter === undefined ? idle : due(turn, idle, turn.at.now + lookAfter)
 }
 
-/** The worker has done what it began, and sees at once what has come of it. */
+/** Ends the current operation and immediately syncs again with the new runtime state. */
 export function finishedInSight(turn: Turn, record: PodRecord): PodRecord {
   const { worker, runtime, seen } = record
   if (worker.again || looksTheSame(runtime, seen)) return relistNow(turn, finished(turn, record))
@@ -43,7 +44,7 @@ export function finishedInSight(turn: Turn, record: PodRecord): PodRecord {
 export const onDue = (turn: Turn, record: PodRecord, when: Millis): PodRecord =>
   record.worker.dueAt === when && !record.worker.step ? turn.podWorker.run(turn, record) : record
 
-/** The runtime has changed: the next listing will notice. */
+/** Schedules the PLEG relist that will detect a runtime change. */
 export function willBeNoticed(turn: Turn, record: PodRecord): PodRecord {
   if (record.relistAt !== null || looksTheSame(record.runtime, record.seen)) return record
   const when = nextRelist(turn)
@@ -51,7 +52,7 @@ export function willBeNoticed(turn: Turn, record: PodRecord): PodRecord {
   return { ...record, relistAt: when }
 }
 
-/** What the kubelet itself did it sees at once. */
+/** Relists immediately, after a change that the kubelet made itself. */
 export function relistNow(turn: Turn, record: PodRecord): PodRecord {
   if (looksTheSame(record.runtime, record.seen)) return record
   return wake(turn, { ...record, seen: record.runtime }, true)
@@ -64,7 +65,7 @@ export function onRelisted(turn: Turn, record: PodRecord): PodRecord {
   return wake(turn, pruned, true)
 }
 
-/** Of each name the newest container and one that ended before it are kept. */
+/** Container garbage collection: keeps only the most recent exited container of each name. */
 function withoutOldContainers(record: PodRecord): PodRecord {
   const dead = new Map<string, number>()
   const containers = record.runtime.containers.filter(({ name, state }) => {
@@ -85,7 +86,7 @@ function withoutOldContainers(record: PodRecord): PodRecord {
   }
 }
 
-/** After an error: ten to fifteen seconds. */
+/** The retry delay after a sync error: ten to fifteen seconds. */
 export const errorDelay = (turn: Turn, record: PodRecord): Millis => jittered(turn, record, seconds(10))
 
 export const jittered = (turn: Turn, record: PodRecord, delay: Millis): Millis =>

@@ -10,7 +10,7 @@ export const timeoutOf = (probe: Probe): Millis => (probe.timeoutSeconds ?? 1) *
 
 export interface Asked {
   readonly record: PodRecord
-  /** Undefined: it comes later. */
+  /** Undefined if the result arrives later. */
   readonly answer: ProbeAnswer | undefined
   readonly steady: boolean
 }

@@ -36,7 +36,6 @@ const NO_PROBES: readonly Probed[] = []
 const isProbed = ({ startupProbe, livenessProbe, readinessProbe }: Container): boolean =>
   (startupProbe ?? livenessProbe ?? readinessProbe) !== undefined
 
-/** All probes of a pod: most have none. */
 function probesIn({ pod }: PodRecord): readonly Probed[] {
   const regular = containersOf(pod).some(isProbed) ? probesOf(containersOf(pod)) : NO_PROBES
   const { initContainers } = pod.spec
@@ -46,7 +45,7 @@ function probesIn({ pod }: PodRecord): readonly Probed[] {
 export const withWorker = (record: PodRecord, key: string, worker: ProbeWorker): PodRecord =>
   record.probes[key] === worker ? record : { ...record, probes: { ...record.probes, [key]: worker } }
 
-/** Workers start with the pod, once its volumes are there. */
+/** Starts the probe workers, once the Pod's volumes are mounted. */
 export function addProbeWorkers(turn: Turn, record: PodRecord, delay: Millis): PodRecord {
   let next = record
   for (const { key } of probesIn(record))
@@ -54,7 +53,7 @@ export function addProbeWorkers(turn: Turn, record: PodRecord, delay: Millis): P
   return next
 }
 
-/** A little while after the status is told, upstream asks an unready container at once. */
+/** Upstream probes an unready container right after a status update. */
 const AT_ONCE: Millis = 20
 
 export function schedule(turn: Turn, record: PodRecord, kind: ProbeKind, name: string, when: Millis): PodRecord {
@@ -65,7 +64,7 @@ export function schedule(turn: Turn, record: PodRecord, kind: ProbeKind, name: s
   return withWorker(record, key, { ...worker, dueAt: when })
 }
 
-/** The status was told: workers learn of new containers, and unready ones are asked at once. */
+/** After a status update, points the workers at new containers and probes unready ones immediately. */
 export function noticeContainers(turn: Turn, record: PodRecord): PodRecord {
   if (record.probes === NONE) return record
   let next = record
@@ -93,7 +92,7 @@ function notice(
   return schedule(turn, next, kind, container.name, nextBeat(worker, probeOf(container, kind)!, turn.at.now))
 }
 
-/** Something happened in the pod: probes that were left alone are asked again at their next beat. */
+/** Resumes suspended probes at their next tick, because something changed in the Pod. */
 export function wakeProbes(turn: Turn, record: PodRecord): PodRecord {
   if (record.probes === NONE) return record
   let next = record

@@ -1,9 +1,9 @@
 /**
- * When a probe asks, and what its answers add up to. One worker per container and kind of probe; it starts with the pod
- * and keeps its beat whatever the container does. Answers count from a threshold on: a single failure is not yet unready.
+ * The state of a probe worker, one per container and probe type. It starts with the Pod, ticks at a fixed period, and
+ * changes its result only at the success or failure threshold.
  *
  * Upstream: pkg/kubelet/prober/{worker,prober_manager}.go
- * Left out: the jitter of the first beat after a kubelet's restart.
+ * Left out: the jitter of the first tick after a kubelet restart.
  */
 import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
 import type { Millis } from '../../std/time.ts'
@@ -13,29 +13,29 @@ export type ProbeKind = 'liveness' | 'readiness' | 'startup'
 export const PROBE_KINDS: readonly ProbeKind[] = ['startup', 'liveness', 'readiness']
 
 export interface ProbeWorker {
-  /** The first beat; the others follow every period. */
+  /** The time of the first tick. */
   readonly from: Millis
-  /** The container these answers are about, as its status names it; '': none yet. */
+  /** The probed container's ID as it appears in the status, or '' if there is none yet. */
   readonly containerId: string
   readonly result: 'success' | 'failure' | 'unknown'
   readonly lastAnswer: boolean | null
-  /** How often in a row. */
+  /** The number of consecutive identical results. */
   readonly run: number
-  /** It has condemned its container and waits for the next one. */
+  /** Set after a liveness or startup failure, until the container is replaced. */
   readonly onHold: boolean
-  /** When it asks next; null: nothing can change, or an answer is awaited. */
+  /** The next probe time. Null if the result cannot change or a probe is in flight. */
   readonly dueAt: Millis | null
-  /** When it asked what it is waiting to hear. */
+  /** The start time of the probe in flight. */
   readonly askedAt: Millis | null
 }
 
-/** `unknown`: the probe itself could not be carried out, and says nothing about the container. */
+/** `unknown` means that the probe could not be run. */
 export interface ProbeAnswer {
   readonly result: 'success' | 'failure' | 'unknown'
   readonly output: string
 }
 
-/** By `kind container`. */
+/** Keyed by `probeKey`. */
 export type ProbeWorkers = Readonly<Record<string, ProbeWorker>>
 
 export const probeKey = (kind: ProbeKind, container: string): string => `${kind} ${container}`
@@ -62,7 +62,7 @@ export const newWorker = (from: Millis): ProbeWorker => ({
   askedAt: null,
 })
 
-/** Workers of a kubelet that begins again: a container that was ready stays so until a probe says otherwise. */
+/** Resets the workers after a kubelet restart. A ready container stays ready until a probe fails. */
 export const resumed = (workers: ProbeWorkers, now: Millis): ProbeWorkers =>
   Object.fromEntries(
     Object.entries(workers).map(([key, { containerId, result }]) => [
@@ -71,19 +71,19 @@ export const resumed = (workers: ProbeWorkers, now: Millis): ProbeWorkers =>
     ]),
   )
 
-/** The worker when its container has become this one. */
+/** Resets the result when the container has been replaced. */
 export const forContainer = (worker: ProbeWorker, kind: ProbeKind, containerId: string): ProbeWorker =>
   worker.containerId === containerId ? worker : { ...worker, containerId, result: FIRST_RESULT[kind], onHold: false }
 
 export const periodOf = (probe: Probe): Millis => (probe.periodSeconds ?? 10) * 1000
 
-/** The first beat after an instant. */
+/** The first tick after `now`. */
 export function nextBeat(worker: ProbeWorker, probe: Probe, now: Millis): Millis {
   const period = periodOf(probe)
   return now < worker.from ? worker.from : worker.from + (Math.floor((now - worker.from) / period) + 1) * period
 }
 
-/** The worker after one answer: whether the result changes depends on how often it was given in a row. */
+/** Records one probe result and applies the thresholds. */
 export function answered(worker: ProbeWorker, probe: Probe, kind: ProbeKind, success: boolean): ProbeWorker {
   const run = worker.lastAnswer === success ? worker.run + 1 : 1
   const threshold = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3)
@@ -105,14 +105,14 @@ const resultFor = (
   return worker.result
 }
 
-/** A running container counts as started when it has no startup probe or that has succeeded. */
+/** A running container has started if it has no startup probe or that probe has succeeded. */
 export const isStarted = (workers: ProbeWorkers, container: Container, id: ContainerStatus['containerID']): boolean =>
   !container.startupProbe || resultFor(workers, 'startup', container.name, id) === 'success'
 
 export const isReady = (workers: ProbeWorkers, container: Container, id: ContainerStatus['containerID']): boolean =>
   !container.readinessProbe || resultFor(workers, 'readiness', container.name, id) === 'success'
 
-/** Which kind of probe has condemned this container, if any. */
+/** Returns the liveness or startup probe that the container has failed, if any. */
 export function condemnedBy(
   workers: ProbeWorkers,
   container: Container,

@@ -1,10 +1,9 @@
 /**
- * Probes at work: asking a container by request, and what follows from the answers. A probe whose
- * answer cannot have changed since it last succeeded is not asked again until something happens in its pod: the
- * outcome is the same, and an idle machine costs nothing.
+ * The prober: schedules liveness, readiness and startup probes, runs HTTP probes and applies the results. A successful
+ * probe whose result cannot change is suspended until something happens in its Pod, so an idle machine costs nothing.
  *
  * Upstream: pkg/kubelet/prober
- * Left out: HTTPS as different from HTTP, redirects to other hosts.
+ * Left out: TLS for HTTPS probes, redirects to other hosts.
  */
 
 import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
@@ -151,7 +150,7 @@ function complain(turn: Turn, record: PodRecord, name: string, kind: ProbeKind, 
   )
 }
 
-/** What an answer means: for the probe's next beat, for the container's readiness, for its life. */
+/** Applies a probe result: records the Event, schedules the next probe, and updates readiness or triggers a restart. */
 export function digest(
   turn: Turn,
   record: PodRecord,
@@ -182,7 +181,7 @@ function resultChanged(turn: Turn, record: PodRecord, container: Container, kind
   return isTrouble ? wake(turn, told) : told
 }
 
-/** The status with one container's readiness or start changed, and nothing else: it is told before the next look. */
+/** Updates only one container's `ready` or `started` and the readiness conditions, ahead of the next sync. */
 function withResult(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind): PodRecord['status'] {
   const change = (status: ContainerStatus): ContainerStatus => {
     if (status.name !== container.name) return status
@@ -210,7 +209,7 @@ function withResult(turn: Turn, record: PodRecord, container: Container, kind: P
   return { ...changed, conditions }
 }
 
-/** A probe's command has ended in time. */
+/** Handles an exec probe that exited before its timeout. */
 export function onProbeProcessEnded(
   turn: Turn,
   record: PodRecord,

@@ -1,6 +1,6 @@
 /**
- * What a process of a container finds around it: arguments, environment, directory and files, each worked out only when
- * somebody asks, because a web server that answers a probe asks for none of them.
+ * The arguments, environment, working directory and filesystem of a container's process. Each is computed lazily,
+ * because most inputs, such as probes, need none of them.
  */
 import type { Container } from '../../api/types.generated.ts'
 import type { FileTree } from '../../images/file-tree.ts'
@@ -27,7 +27,7 @@ export interface ContainerContext {
   readonly container: Container
   readonly running: ContainerRecord
   readonly content: ImageContent
-  /** Once somebody has asked for it, as what follows. */
+  /** This and the following fields are lazily computed caches. */
   inheritance: Inheritance | undefined
   variables: ReadonlyMap<string, string> | undefined
   files: ContainerTree | undefined
@@ -56,7 +56,7 @@ export const contextOf = (
 
 const NO_ENVIRONMENT: Environment = []
 
-/** Most containers are born with nothing of their own: among the same Services, with the very same. */
+/** Containers without variables of their own share one initial environment per Service list. */
 const ofServicesOnly = remembered(
   (services: Inheritance['services']): Inheritance => ({ own: NO_ENVIRONMENT, services }),
 )
@@ -71,7 +71,7 @@ function findInheritance({ turn, record, container, running }: ContainerContext)
   return isMissing(own) ? ofServicesOnly(services) : { own: [...own], services }
 }
 
-/** What the spec and the Services add to the image's environment: as it was when the container began. */
+/** The initial environment from the spec and the Services, fixed when the container started. */
 export const inheritanceOf = (context: ContainerContext): Inheritance =>
   (context.inheritance ??= findInheritance(context))
 
@@ -83,7 +83,7 @@ const findFiles = (context: ContainerContext): ContainerTree =>
 
 export const treeOf = (context: ContainerContext): FileTree => (context.files ??= findFiles(context)).tree
 
-/** The record with the files that were changed through the tree. */
+/** Stores any filesystem changes in the record. */
 export const keepChanges = ({ turn, files }: ContainerContext, record: PodRecord): PodRecord =>
   files ? keepFiles(turn, record, files) : record
 
@@ -98,12 +98,12 @@ const environmentIn = (context: ContainerContext, isAtTerminal: boolean | undefi
     isAtTerminal,
   )
 
-/** Most commands name no variable, and working out all of a container's variables takes a while. */
+/** Avoids computing the environment for commands that reference no variable. */
 const mentionsVariable = (text: string): boolean => text.includes('$')
 
 const argumentsByImage = new WeakMap<ImageContent, readonly string[]>()
 
-/** What the image runs by itself: one list for all of its containers. */
+/** The image's default command line, shared by all its containers. */
 function imageArguments(content: ImageContent): readonly string[] {
   let argv = argumentsByImage.get(content)
   if (!argv) {
@@ -113,7 +113,7 @@ function imageArguments(content: ImageContent): readonly string[] {
   return argv
 }
 
-/** The command line of the container's first process. */
+/** The command line of the container's main process. */
 export function argumentsOf(context: ContainerContext): readonly string[] {
   const { container, content } = context
   if (!container.command && !container.args) return imageArguments(content)
@@ -126,7 +126,7 @@ export function argumentsOf(context: ContainerContext): readonly string[] {
   return [...(content.entrypoint ?? []), ...(args ?? content.command ?? [])]
 }
 
-/** In a stand-in container only `kubectl exec` runs the command that was asked for. */
+/** In a stand-in container, only `kubectl exec` runs the requested command. */
 export const programFor = (
   context: ContainerContext,
   argv: readonly string[],

@@ -1,4 +1,4 @@
-/** A process that was not a container's first has ended: whoever wanted it to run hears how. */
+/** Handles the exit of a process other than the main one, by passing the result to its probe or hook. */
 
 import type { Millis } from '../../std/time.ts'
 import type { Process } from '../runtime/process.ts'
@@ -32,7 +32,7 @@ function resumeProcess(turn: Turn, record: PodRecord, { id, unmetNeed }: Process
   return hasChanged && turn.machine.kubelet.running && next.worker.phase === 'syncing' ? wake(turn, next) : next
 }
 
-/** The time a process waited for has come, or its end is due. */
+/** Handles a process's timer, which may be its scheduled exit. */
 export function onProcessWoke(turn: Turn, record: PodRecord, id: string, when: Millis): PodRecord {
   const instance = processById(record.processes, id)
   if (instance?.wakeAt !== when) return record

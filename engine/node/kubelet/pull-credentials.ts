@@ -1,5 +1,5 @@
 /**
- * With which account an image is fetched: the pull secrets a pod names hold accounts by registry.
+ * Finds registry credentials in a Pod's imagePullSecrets.
  *
  * Upstream: pkg/credentialprovider, pkg/kubelet/kubelet_pods.go (getPullSecretsForPod)
  * Left out: credential provider plugins, wildcards in registry names.
@@ -56,7 +56,7 @@ export function pullCredentials({ at }: Turn, pod: Pod, { registry }: ImageRefer
   return undefined
 }
 
-/** Says which pull secrets are missing; the pull is tried all the same. */
+/** Records an Event for missing pull secrets. The pull is still attempted. */
 export function complainAboutPullSecrets(turn: Turn, pod: Pod): void {
   const names = pod.spec.imagePullSecrets?.map(({ name }) => name)
   if (!names) return

@@ -1,9 +1,8 @@
 /**
- * Getting an image onto the machine, or finding that it is there. One image is fetched at a time; a fetch that failed is
- * not tried again before its back-off is over.
+ * The image manager: applies imagePullPolicy, pulls one image at a time, and backs off after failures.
  *
  * Upstream: pkg/kubelet/images/image_manager.go
- * Left out: checking whether a pod may use an image that another pod's credentials fetched, parallel pulls.
+ * Left out: verifying a Pod's access to an image pulled with another Pod's credentials; parallel pulls.
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
@@ -33,7 +32,7 @@ export const sayAbout =
   (type, reason, message, filling) =>
     recordEvent(turn, record.pod, type, reason, message, fieldPathOf(record.pod, container), filling)
 
-/** Said so often that the text is put together once. */
+/** Memoized, because this is a very frequent Event message. */
 const alreadyHere = rememberedByText(
   (image) => `Container image "${image}" already present on machine and can be accessed by the pod`,
 )
@@ -92,10 +91,10 @@ function pull(turn: Turn, record: PodRecord, container: Container, image: string
   return { is: 'waiting', record }
 }
 
-/** Asking a registry that says no. */
+/** The duration of a pull that the registry rejects. */
 const REFUSING: Millis = 60
 
-/** Asking a registry for what is here already. */
+/** The duration of a pull whose image is already present. */
 const CHECKING: Millis = 20
 
 const credentialsOf = (turn: Turn, asker: PodRecord | undefined, reference: ImageReference) =>
@@ -110,7 +109,7 @@ export function fetchFor(turn: Turn, asker: PodRecord | undefined, { image, cont
   )
 }
 
-/** Begins with the first in line, unless it has been begun. `record`: the pod that just asked, if any. */
+/** Starts the first queued pull if none is running. `record` is the Pod that just queued one, if any. */
 export function fetchNext(turn: Turn, record?: PodRecord): void {
   const { pulls } = turn.machine
   const first = pulls[0]

@@ -1,4 +1,8 @@
-/** What keeps a pod from being ready beside its containers: conditions that others are to set. Upstream: pkg/kubelet/status/generate.go */
+/**
+ * Evaluates a Pod's readiness gates.
+ *
+ * Upstream: pkg/kubelet/status/generate.go
+ */
 import type { PodCondition } from '../../api/types.generated.ts'
 import type { ReadinessGates } from './pod-conditions.ts'
 

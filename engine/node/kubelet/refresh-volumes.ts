@@ -1,6 +1,6 @@
 /**
- * ConfigMaps and Secrets that changed reach the volumes made of them, though not at once: the kubelet looks at a pod's volumes about
- * once a minute, and its own cache may be as old again. Environment variables and subPath mounts never follow.
+ * Propagates ConfigMap and Secret changes to volumes, after the kubelet's sync period and cache delay. Environment
+ * variables and subPath mounts are never updated.
  *
  * Upstream: pkg/kubelet/volumemanager, pkg/kubelet/util/manager
  */
@@ -32,7 +32,7 @@ function uses(volume: Volume, resource: string, name: string): boolean {
 const usesAny = ({ pod }: KeptPod, resource: string, namespace: string | undefined, name: string): boolean =>
   pod.metadata.namespace === namespace && (pod.spec.volumes ?? []).some((volume) => uses(volume, resource, name))
 
-/** Something that volumes are made of has changed: they follow in a minute or more. */
+/** Schedules a refresh for each Pod that mounts the changed object. */
 export function refreshVolumes(turn: Turn, { resource, key }: Change): void {
   const namespace = namespaceOf(key)
   const name = nameOf(key)

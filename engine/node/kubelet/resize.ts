@@ -1,11 +1,12 @@
 /**
- * Resizing in place: containers that are given more or less processor and memory while they run. The kubelet first sets the room aside, or
- * puts the wish off until there is room; then each container gets its new share, at once or by a restart, as its policy says.
+ * In-place Pod resize. The kubelet allocates the new resources, or defers the resize until they fit, and then applies
+ * them to each container directly or by a restart, per its resizePolicy.
  *
- * A record's pod is what was set aside. A wish that waits is kept beside it, and so is what a container still has of before.
+ * `record.pod` has the allocated resources, `record.wanted` a deferred resize, and `record.had` the actual resources
+ * not yet changed.
  *
  * Upstream: pkg/kubelet/allocation, pkg/kubelet/kuberuntime/kuberuntime_manager.go (doPodResizeAction)
- * Left out: resources of the pod as a whole; of several wishes that wait, which is looked at first.
+ * Left out: resizing pod-level resources; priority among deferred resizes.
  */
 import { equalJson } from '../../api/equal.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
@@ -21,7 +22,7 @@ const sized = (containers: readonly Container[], like: readonly Container[]): re
     return old ? { ...container, resources: resourcesOf(old) } : container
   })
 
-/** The pod as it was delivered, with the sizes of another. */
+/** Returns `pod` with the container resources of `source`. */
 function withSizesOf(pod: Pod, like: Pod): Pod {
   const { initContainers } = pod.spec
   const spec = { ...pod.spec, containers: sized(containersOf(pod), containersOf(like)) }
@@ -31,7 +32,7 @@ function withSizesOf(pod: Pod, like: Pod): Pod {
   }
 }
 
-/** Limits before requests, and each in order, as the summary in Events has them. */
+/** Formats the resources for resize Events, in upstream's key order. */
 const summary = (pod: Pod, error?: string): string => {
   const amounts = (list: object | undefined) => list && Object.fromEntries(Object.entries(list).sort())
   const one = ({ name, resources }: Container) => ({
@@ -47,7 +48,7 @@ const summary = (pod: Pod, error?: string): string => {
   })
 }
 
-/** Why there is no room for the pod in its new size, as if it had given its old one back. */
+/** Checks whether the resized Pod fits once its old allocation is released. */
 function lackOfRoom(turn: Turn, old: Pod, pod: Pod): Failure | undefined {
   hold(turn, old, -1)
   const problem = roomProblem(turn, pod)
@@ -79,13 +80,13 @@ function putOff(turn: Turn, record: PodRecord, pod: Pod, why: Failure): PodRecor
   return { ...record, pod: allocated, wanted: { pod, why } }
 }
 
-/** The record with the pod as it was delivered now, whose containers were given other sizes. */
+/** Handles a Pod update that changed container resources. */
 export function resized(turn: Turn, record: PodRecord, pod: Pod): PodRecord {
   const why = lackOfRoom(turn, record.pod, pod)
   return why ? putOff(turn, record, pod, why) : setAside(turn, record, pod)
 }
 
-/** Whether a container must begin anew to get its new share. */
+/** Whether the container's resizePolicy requires a restart for this resize. */
 export function needsRestart({ had }: PodRecord, container: Container): boolean {
   const old = had[container.name]
   if (!old) return false
@@ -97,7 +98,7 @@ export function needsRestart({ had }: PodRecord, container: Container): boolean 
   )
 }
 
-/** A container has its new share. */
+/** Marks a container's resize as applied. */
 export function hasGrown(turn: Turn, record: PodRecord, name: string): PodRecord {
   if (!record.had[name]) return record
   const grown = { ...record, had: withEntry(record.had, name, undefined) }
@@ -106,7 +107,7 @@ export function hasGrown(turn: Turn, record: PodRecord, name: string): PodRecord
   return grown
 }
 
-/** Every container that need not be restarted for it gets its new share. */
+/** Applies the resize to every container that needs no restart. */
 export function growInPlace(turn: Turn, record: PodRecord): PodRecord {
   if (!isResizing(record)) return record
   return [...containersOf(record.pod), ...initContainersOf(record.pod)]
@@ -114,7 +115,7 @@ export function growInPlace(turn: Turn, record: PodRecord): PodRecord {
     .reduce((next, { name }) => hasGrown(turn, next, name), record)
 }
 
-/** The pod with what its containers still have. */
+/** Returns the Pod with its containers' actual resources. */
 export const actualPod = ({ pod, had }: PodRecord): Pod =>
   withSizesOf(pod, {
     ...pod,
@@ -128,7 +129,7 @@ const sameResources = (one: readonly Container[], other: readonly Container[]): 
 const isSameSize = (one: Pod, other: Pod): boolean =>
   sameResources(containersOf(one), containersOf(other)) && sameResources(initContainersOf(one), initContainersOf(other))
 
-/** The record with the pod as it was delivered now, whose containers may have been given other sizes. */
+/** Stores an updated Pod in the record, starting a resize if its resources changed. */
 export const withDelivered = (turn: Turn, record: PodRecord, pod: Pod): PodRecord =>
   isSameSize(record.pod, pod) ? { ...record, pod, wanted: null } : resized(turn, record, pod)
 

@@ -1,6 +1,6 @@
 /**
- * A container may ask, by the code it ends with, that all containers of its pod begin anew where they are: the sandbox, its address and the
- * volumes stay. The others are ended almost at once, all are removed from the runtime, and then init containers and the rest start as at first.
+ * The RestartAllContainers rule action. The kubelet kills and removes all containers and starts again from the init
+ * containers, keeping the sandbox, IP address and volumes.
  *
  * Upstream: pkg/kubelet/status/generate.go (GenerateAllContainersRestartingCondition), pkg/kubelet/container/helpers.go
  */
@@ -27,7 +27,7 @@ const restartsAll = (rule: RestartRule | undefined): boolean => rule?.action ===
 
 const isUnderWay = ({ status }: PodRecord): boolean => conditionOf(status.conditions ?? [], TYPE)?.status === 'True'
 
-/** Somebody has just asked for it, or it has begun. */
+/** Whether a restart of all containers was just triggered or is in progress. */
 const isWanted = (record: PodRecord): boolean =>
   isUnderWay(record) ||
   allOf(record.pod).some((container) => {
@@ -49,7 +49,7 @@ const WHY = { reason: RESTARTING_ALL, message: 'The container is removed because
 
 const REMOVED = { terminated: { exitCode: 137, ...WHY, startedAt: null, finishedAt: null } } as never
 
-/** What is told of a container that has been removed. Of one that had ended by itself its last status is kept. */
+/** The status of a removed container. One that had already terminated keeps its last status fields. */
 function removed(status: ContainerStatus, old: ContainerStatus | undefined): ContainerStatus {
   if (!old || old.state?.waiting) return status
   const kept = old.state?.terminated ? old : status
@@ -76,7 +76,7 @@ function withRemoved(record: PodRecord, { status }: Generated): Generated {
   return { status: told, phase }
 }
 
-/** The status of a pod whose containers may ask for it: its condition is there from the beginning. */
+/** Adds the AllContainersRestarting condition, which is always present on Pods with such a rule. */
 export function withRestartOfAll(turn: Turn, record: PodRecord, generated: Generated): Generated {
   if (!allOf(record.pod).some((container) => rulesOf(container).some(restartsAll))) return generated
   const isCleared = isUnderWay(record) && record.seen.containers.length === 0
@@ -89,7 +89,10 @@ export function withRestartOfAll(turn: Turn, record: PodRecord, generated: Gener
 const withLast = (conditions: readonly PodCondition[], last: PodCondition): readonly PodCondition[] =>
   conditions.at(-1) === last ? conditions : [...conditions.filter(({ type }) => type !== last.type), last]
 
-/** Ends what still runs, one after another and without grace, then forgets all containers and looks again; undefined: nobody asked. */
+/**
+ * Kills the running containers one by one without a grace period, then removes them all. Returns undefined if no
+ * restart is in progress.
+ */
 export function restartAll(turn: Turn, record: PodRecord): PodRecord | undefined {
   if (!isUnderWay(record)) return undefined
   const running = record.runtime.containers.filter(({ state }) => state === 'running')
@@ -99,5 +102,5 @@ export function restartAll(turn: Turn, record: PodRecord): PodRecord | undefined
   return stopContainers(turn, hasty, [{ container, message: 'killing' }])
 }
 
-/** The listing that follows shows that they are gone. */
+/** Keeps the observed state, so that the next relist detects the removal. */
 const withoutSeen = (record: PodRecord): PodRecord => ({ ...withoutContainers(record), seen: record.seen })

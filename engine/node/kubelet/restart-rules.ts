@@ -13,6 +13,6 @@ const matches = ({ exitCodes }: RestartRule, code: number): boolean => {
 
 export const rulesOf = ({ restartPolicyRules }: Container): readonly RestartRule[] => restartPolicyRules ?? []
 
-/** What is to be done when a container ends with this code: the first rule that speaks of it decides. */
+/** The first restart rule that matches the exit code. */
 export const ruleFor = (container: Container, code: number): RestartRule | undefined =>
   rulesOf(container).find((rule) => matches(rule, code))

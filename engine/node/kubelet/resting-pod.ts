@@ -1,7 +1,6 @@
 /**
- * Most pods run, and nothing happens to them. Of such a pod its machine keeps the Pod as it is stored, a few times, and what its
- * containers are like, which is one object for all that are alike. The whole record is made again when something happens to the pod or
- * somebody looks.
+ * Compact state for Pods that are running and idle, as most are. It holds only the stored Pod, a few timestamps and
+ * interned container templates. The full PodRecord is rebuilt on demand.
  */
 
 import { equalJson } from '../../api/equal.ts'
@@ -15,7 +14,7 @@ import { type ContainerRecord, looksTheSame, type PodRuntime, type Processes } f
 import { IDLE_WORKER, isEmpty, NONE, newRecord, type PodRecord, type Worker } from './pod-record.ts'
 import type { ProbeWorkers } from './probe-worker.ts'
 
-/** A container and its first and only process without their ids and times: what they print they printed when they started. */
+/** A container and its only process, without IDs and timestamps. All of its output was printed at startup. */
 interface Likeness {
   readonly container: ContainerRecord
   readonly first: Process
@@ -27,11 +26,11 @@ interface RestingContainer {
   readonly like: Likeness
 }
 
-/** The pod, and its newest container. */
+/** A compact Pod. The inherited fields describe its newest container. */
 export interface RestingPod extends RestingContainer {
   readonly pod: Pod
   readonly sandboxAt: Millis
-  /** Null of a pod with one container and no probes that was looked at last when its container began: so are most. */
+  /** Null in the common case: one container, no probes, and no sync since it started. */
   readonly more: More | null
 }
 
@@ -53,7 +52,7 @@ const hasTrouble = ({ had, layers, volumes, backOff, pullBackOff, failures, stop
   !(isEmpty(had) && isEmpty(layers) && isEmpty(volumes) && isEmpty(stopping)) ||
   !(isEmpty(backOff) && isEmpty(pullBackOff) && isEmpty(failures))
 
-/** Everything that is true of the kubelet's side of it. */
+/** Whether the kubelet has no pending work for the Pod. */
 const isSettled = (record: PodRecord): boolean =>
   !record.telling &&
   record.status === record.told &&
@@ -67,7 +66,7 @@ const isSettled = (record: PodRecord): boolean =>
 
 const ownAddress = ({ spec, status }: Pod): string => (spec.hostNetwork ? '' : (status?.podIP ?? ''))
 
-/** One sandbox, the first; each container runs and has one process, which has said nothing since it started. */
+/** Whether the Pod has its first sandbox, and each container runs one process that has been silent since it started. */
 function isQuiet({ pod, runtime, seen, processes }: PodRecord): boolean {
   const { sandboxes, containers } = runtime
   const sandbox = sandboxes[0]
@@ -91,10 +90,10 @@ const likenessOf = (container: ContainerRecord, first: Process): Likeness => ({
   first: { ...first, id: '', container: '', output: withTime(first.output, 0) },
 })
 
-/** By what containers were born with, which those of one namespace share; then by image. */
+/** Keyed by initial environment, which Pods of a namespace share, and then by image. */
 const likenesses = forgetful<object, Map<string, Likeness>>()
 
-/** The same object as for the last container of the same birth and image, if that was alike. */
+/** Interns a container template. */
 function sharedLikeness(container: ContainerRecord, first: Process): Likeness {
   const born = first.inheritance ?? first.argv
   const byImage = likenesses.get(born) ?? new Map<string, Likeness>()
@@ -111,7 +110,7 @@ const saidTheSame = (one: Pieces, other: Pieces): boolean =>
   one.length === other.length &&
   one.every(({ text, stream }, at) => text === other[at]!.text && stream === other[at]!.stream)
 
-/** Ids and times aside. */
+/** The fields that differ between instances of a template. */
 const OWN: ReadonlySet<string> = new Set(['id', 'container', 'createdAt', 'startedAt', 'output'])
 
 function sameFields<T extends object>(one: T, other: T): boolean {
@@ -149,7 +148,7 @@ function resting({ pod, worker, runtime, processes, probes }: PodRecord): Restin
   return { pod, sandboxAt: sandboxes[0]!.createdAt, createdAt, startedAt, like, more }
 }
 
-/** As a machine keeps it. */
+/** Returns the form in which a record is stored: compact if possible. */
 export const keptOf = (record: PodRecord): KeptPod =>
   isSettled(record) && record.worker.syncedAt !== null && isQuiet(record) ? resting(record) : record
 
@@ -158,7 +157,7 @@ const idOf = (pod: Pod, name: string): string =>
 
 const containersOf = (resting: RestingPod): readonly RestingContainer[] => [resting, ...(resting.more?.others ?? [])]
 
-/** What its machine has of its containers, but for their ids and times. */
+/** The Pod's containers, without expanding it. IDs and timestamps may be missing. */
 export const containersIn = (kept: KeptPod): readonly ContainerRecord[] =>
   'worker' in kept ? kept.runtime.containers : containersOf(kept).map(({ like }) => like.container)
 
@@ -180,7 +179,7 @@ function awake(resting: RestingPod): PodRecord {
 
 export const recordFrom = (kept: KeptPod): PodRecord => ('worker' in kept ? kept : awake(kept))
 
-/** What the machine knows about a pod, by its uid. */
+/** Looks up a Pod's record by UID, expanding it if necessary. */
 export function recordIn({ pods, host }: Pods, uid: string): PodRecord | undefined {
   const kept = getSorted(pods, uid)
   if (kept) return recordFrom(kept)

@@ -1,8 +1,8 @@
 /**
- * Profiles of system calls that an administrator has put on a node: a container that names one is not made where it is missing.
+ * Localhost seccomp profiles. A container cannot be created if its profile is missing from the node.
  *
- * Upstream: pkg/kubelet/kuberuntime/security_context.go; containerd (texts of 2.4)
- * Left out: what a profile forbids, which the Pod's Events say.
+ * Upstream: pkg/kubelet/kuberuntime/security_context.go; containerd (messages of 2.4)
+ * Left out: enforcing the profile. A NotModelled Event reports this.
  */
 import { fileOn } from '../host/files.ts'
 import type { Turn } from '../turn.ts'

@@ -1,5 +1,5 @@
 /**
- * Why a kubelet turns a pod away that is particular: about its node, about ports of the machine, about settings of the kernel.
+ * Kubelet admission predicates for the Pod OS, sysctls, node affinity and host ports.
  *
  * Upstream: pkg/kubelet/lifecycle/predicate.go, pkg/kubelet/sysctl
  */
@@ -24,7 +24,7 @@ export const outOf = (resource: string, requested: number, used: number, capacit
 const isActive = ({ worker, status }: PodRecord): boolean =>
   worker.phase !== 'terminated' && !isTerminalPhase(status.phase)
 
-/** The pods that hold what this one would need. */
+/** The other active Pods on the node. */
 const othersOn = (turn: Turn, pod: Pod): readonly PodRecord[] =>
   recordsIn(turn.machine).filter(
     (record) => record.pod.metadata.uid !== pod.metadata.uid && !isOver(record) && isActive(record),
@@ -80,14 +80,14 @@ const termHolds = (labels: Readonly<Record<string, string>>, name: string, term:
   (term.matchExpressions ?? []).every((rule) => requirementHolds(labels[rule.key], rule)) &&
   (term.matchFields ?? []).every((rule) => requirementHolds(rule.key === 'metadata.name' ? name : undefined, rule))
 
-/** Whether a node is one of those that a pod names by its affinity. */
+/** Whether a node matches any of the node selector terms. */
 export const isAmong = (
   terms: readonly NodeSelectorTerm[],
   labels: Readonly<Record<string, string>>,
   name: string,
 ): boolean => terms.some((term) => termHolds(labels, name, term))
 
-/** Two may have the same port of a machine on different addresses. */
+/** The same host port may be used twice on different host IPs. */
 const collide = (one: WantedPort, other: WantedPort): boolean =>
   one.protocol === other.protocol &&
   one.port === other.port &&

@@ -1,8 +1,8 @@
 /**
- * Probes that few pods have, by command or connection, and answers that come later than the question.
+ * Exec, TCP and gRPC probes, and probe results that arrive asynchronously.
  *
  * Upstream: pkg/probe/{exec,tcp}, pkg/kubelet/prober/prober.go
- * Left out: names of services that a server of gRPC tells apart.
+ * Left out: the `service` field of gRPC probes.
  */
 import type { Container, Probe } from '../../api/types.generated.ts'
 import { HEALTH_CHECK, healthIn } from '../../images/grpc-health.ts'
@@ -68,7 +68,7 @@ export function askByConnection(
   return { record, answer: failure(`dial tcp ${ip}:${port}: connect: connection refused`), steady: true }
 }
 
-/** Whoever does not speak gRPC is given until the end to begin. */
+/** A server that does not speak gRPC fails the probe by timing out. */
 function askForHealth(turn: Turn, record: PodRecord, name: string, kind: ProbeKind, probe: Probe): Asked {
   const { port } = probe.grpc!
   const address = `${addressOf(turn, record)}:${port}`

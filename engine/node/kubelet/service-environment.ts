@@ -1,6 +1,6 @@
 /**
- * The oldest way to find a Service: every container is born with variables that name the Services of its namespace as
- * they were at that moment, and the API server's.
+ * Service environment variables. A container gets variables for the `kubernetes` Service and for the Services that
+ * exist in its namespace when it starts.
  *
  * Upstream: pkg/kubelet/envvars/envvars.go
  */
@@ -39,7 +39,7 @@ const servicesFor = (turn: Turn, { metadata, spec }: Pod): readonly Service[] =>
 }
 
 interface Known {
-  /** Of the Services of all namespaces, for not even looking when none has changed. */
+  /** The version of the Service collection, to skip the lookup when nothing changed. */
   readonly version: object | undefined
   readonly linked: boolean
   readonly services: readonly Service[]
@@ -50,14 +50,14 @@ const known = new Map<string, Known>()
 const isSame = (one: readonly Service[], other: readonly Service[]): boolean =>
   one.length === other.length && one.every((service, at) => service === other[at])
 
-/** Worked out when somebody asks: a hundred Services make a hundred kilobytes of variables, and most programs never look. */
+/** Computed lazily: a hundred Services produce about 100 kB of variables, and most programs read none. */
 export const serviceVariables = remembered((services: readonly Service[]): ReadonlyMap<string, string> => {
   const variables = new Map<string, string>()
   for (const service of services) addService(variables, service)
   return variables
 })
 
-/** The Services that a container is born among: the same list as long as they are the same. */
+/** The Services linked into a Pod. Returns the same list while they are unchanged. */
 export function servicesAround(turn: Turn, pod: Pod): readonly Service[] {
   const namespace = pod.metadata.namespace ?? ''
   const linked = pod.spec.enableServiceLinks !== false

@@ -1,5 +1,5 @@
 /**
- * Whether a pod has the size that it was given last. What is to be done when it has another is in resize.ts, which few pods need.
+ * Detects in-place resizes and reports their conditions. resize.ts performs them.
  *
  * Upstream: pkg/kubelet/allocation
  */
@@ -10,17 +10,17 @@ import type { ConditionDraft } from './pod-conditions.ts'
 import { isEmpty, type PodRecord } from './pod-record.ts'
 import type { KeptPod } from './resting-pod.ts'
 
-/** Whether a container still has another share than the one set aside for it. */
+/** Whether any container's actual resources differ from its allocated resources. */
 export const isResizing = ({ had }: PodRecord): boolean => !isEmpty(had)
 
 const NO_RESOURCES: ResourceRequirements = {}
 
 export const resourcesOf = ({ resources }: Container): ResourceRequirements => resources ?? NO_RESOURCES
 
-/** The pod as the API server last told of it. */
+/** The latest Pod from the API server, including a deferred resize. */
 export const deliveredPod = (kept: KeptPod): Pod => ('wanted' in kept && kept.wanted?.pod) || kept.pod
 
-/** A pod has ended: whoever waits for room looks again. */
+/** Retries the deferred resizes after a Pod has released its resources. */
 export function roomWasMade(turn: Turn): void {
   const { waitingForRoom } = turn.machine
   if (waitingForRoom.length === 0) return
@@ -28,7 +28,7 @@ export function roomWasMade(turn: Turn): void {
   turn.machine = { ...turn.machine, waitingForRoom: [] }
 }
 
-/** Conditions that are there only while a resize is. */
+/** The PodResizePending or PodResizeInProgress condition, if either applies. */
 export function resizeConditions(record: PodRecord): readonly ConditionDraft[] {
   const { wanted } = record
   if (wanted)

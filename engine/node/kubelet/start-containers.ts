@@ -1,7 +1,6 @@
 /**
- * Starting containers, one after another: is it time to try again, is the image here, is everything known that its
- * environment needs; then create it, start it, and wait for its postStart hook. A container that cannot be started does not keep
- * the next from being tried.
+ * Starts containers in sequence: checks the backoff, ensures the image, validates the configuration, creates and starts
+ * the container, and runs its postStart hook. One container's failure does not block the next.
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go (startContainer)
  */
@@ -33,11 +32,11 @@ type Queue = readonly string[]
 const waitFor = (record: PodRecord, queue: Queue, results: readonly StartResult[]): PodRecord =>
   withWorker(record, { step: { is: 'starting', queue, results } })
 
-/** Who wants an image: a container or a volume. */
+/** Resolves a queue entry, which is a container or an image volume. */
 const imageUserNamed = (pod: Pod, name: string): Container | undefined =>
   isImageVolume(name) ? volumeAsContainer(pod, name) : containerNamed(pod, name)
 
-/** Starts the first of the queue; it stays the first until it is started or has failed. */
+/** Starts the head of the queue, which stays there until it has started or failed. */
 export function startNext(turn: Turn, record: PodRecord, queue: Queue, results: readonly StartResult[]): PodRecord {
   const name = queue[0]
   if (name === undefined) return conclude(turn, record, results)
@@ -68,11 +67,11 @@ function started(turn: Turn, record: PodRecord): PodRecord {
 /** `p_default(uid)` */
 const podText = ({ pod: { metadata } }: PodRecord): string => `${metadata.name}_${metadata.namespace}(${metadata.uid})`
 
-/** One that a probe has just ended was still running when the pod was looked at: then the one before counts. */
+/** The latest exited instance as of the last relist. A container that a probe just killed does not count yet. */
 const lastEnded = ({ seen }: PodRecord, name: string): ContainerRecord | undefined =>
   seen.containers.find((container) => container.name === name && container.state === 'exited')
 
-/** A container that keeps ending is left alone for a while. */
+/** Applies CrashLoopBackOff to a container that keeps exiting. */
 function heldBack(
   turn: Turn,
   record: PodRecord,
@@ -92,7 +91,7 @@ function heldBack(
   return { record: { ...record, backOff: withEntry(record.backOff, name, next) } }
 }
 
-/** Fetches the image or finds it; the answer may come later. */
+/** Ensures the image and creates the container. A pull completes asynchronously. */
 function withImage(turn: Turn, record: PodRecord, container: Container): PodRecord {
   const found = ensureImage(turn, record, container)
   if (found.is === 'waiting') return found.record
@@ -100,7 +99,7 @@ function withImage(turn: Turn, record: PodRecord, container: Container): PodReco
   return create(turn, record, container, found.image)
 }
 
-/** After a pull. */
+/** Continues after a successful pull. */
 export function imageArrived(turn: Turn, record: PodRecord, image: ImageOnDisk): PodRecord {
   const { step } = record.worker
   const container = step?.is === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
@@ -113,7 +112,7 @@ export function imageFailed(turn: Turn, record: PodRecord, failure: Failure): Po
   return container ? withoutImage(turn, record, container, failure) : record
 }
 
-/** What a volume lacks is said of the containers that mount it. */
+/** An image volume's failure is reported on the containers that mount it. */
 const withoutImage = (turn: Turn, record: PodRecord, wanting: Container, failure: Failure): PodRecord =>
   isImageVolume(wanting.name) ? failed(turn, record, failure) : complain(turn, record, wanting, failure, failure.reason)
 
@@ -134,7 +133,6 @@ function create(turn: Turn, record: PodRecord, container: Container, image: Imag
   return { ...record, runtime: withContainer(record.runtime, made) }
 }
 
-/** The runtime has tried to start it. */
 export function onContainerStarted(turn: Turn, record: PodRecord, made: ContainerRecord): PodRecord {
   const container = containerNamed(record.pod, made.name)
   if (!container || made.state !== 'created') return record
@@ -171,7 +169,7 @@ function startFailed(
 
 export const onPostStartFinished = started
 
-/** A failed postStart hook costs the container its life. */
+/** Kills a container whose postStart hook failed. */
 export function postStartFailed(turn: Turn, record: PodRecord, container: ContainerRecord, message: string): PodRecord {
   const { step } = record.worker
   if (step?.is !== 'starting') return record
@@ -184,7 +182,7 @@ export function postStartFailed(turn: Turn, record: PodRecord, container: Contai
 
 const isBackOff = ({ failure }: StartResult): boolean => failure?.reason === 'CrashLoopBackOff'
 
-/** Every container of the queue has been tried. */
+/** Finishes the sync after every queue entry has been tried. */
 function conclude(turn: Turn, record: PodRecord, results: readonly StartResult[]): PodRecord {
   let failures = record.failures
   for (const { container, failure } of results)
@@ -196,7 +194,7 @@ function conclude(turn: Turn, record: PodRecord, results: readonly StartResult[]
   return finishedInSight(turn, noted)
 }
 
-/** Looks again when the first of the back-offs is over, but at least every minute. */
+/** The delay until the earliest backoff expires, capped at a minute before jitter. */
 function backOffDelay(turn: Turn, record: PodRecord, results: readonly StartResult[]): Millis {
   let least = minutes(1)
   for (const { container } of results.filter(isBackOff)) {

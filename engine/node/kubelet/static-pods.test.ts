@@ -23,7 +23,7 @@ const begun = (files: Readonly<Record<string, string>> = { [PATH]: manifest('ngi
 const mirrorIn = ({ server }: World): Pod | undefined =>
   getObject(server.store, 'pods', 'default/web-node-1') as Pod | undefined
 
-/** Somebody with an editor on the machine. */
+/** Edits or deletes the manifest on the machine. */
 function edited(world: World, text: string | undefined): World {
   const machine = machineOf(world, 'node-1')
   const files = text === undefined ? deleteSorted(machine.files, PATH) : setSorted(machine.files, PATH, textFile(text))

@@ -1,6 +1,6 @@
 /**
- * Pods that nobody asked the API server for: a kubelet runs what it finds in files of its machine, and would run it without a cluster. So
- * that people can see them, it makes a mirror of each in the API; who deletes or changes the mirror has done nothing to the pod.
+ * Static Pods, which the kubelet runs from manifest files without the API server. It publishes a mirror Pod for each;
+ * changing or deleting the mirror does not affect the Pod.
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncPod, for static pods), pkg/kubelet/pod/mirror_client.go
  */
@@ -20,13 +20,13 @@ const nameOf = ({ metadata }: Pod): string => keyFor(metadata.namespace, metadat
 
 const manifestsIn = ({ machine }: Turn): readonly Pod[] => machine.manifests ?? []
 
-/** The pods that this kubelet is to run: those bound to its node, and those of its files that it runs already. */
+/** The Pods that the kubelet should run: bound Pods other than mirrors, and static Pods that it has already started. */
 export const withStatic = (turn: Turn, bound: readonly Pod[]): readonly Pod[] => [
   ...bound.filter(({ metadata }) => !metadata.annotations?.[MIRROR]),
   ...manifestsIn(turn).filter(({ metadata }) => recordOf(turn, metadata.uid)),
 ]
 
-/** The files are read again: what has gone from them ends, what has come begins, and a pod that was changed is another one. */
+/** Rereads the manifests, and starts and stops static Pods to match. A changed manifest is a new Pod. */
 export function readManifests(turn: Turn): void {
   const known = manifestsIn(turn)
   const found = manifestsOf(turn).flatMap(({ pod }) => pod ?? [])
@@ -38,17 +38,17 @@ export function readManifests(turn: Turn): void {
   for (const pod of gone) if (!recordOf(turn, pod.metadata.uid)) onForgotten(turn, pod)
 }
 
-/** How soon a kubelet clears up after pods that have ended. */
+/** The kubelet's housekeeping period. */
 const HOUSEKEEPING = seconds(2)
 
-/** What the mirror still says of the last version goes on from there: since when it is there, and since when something is so. */
+/** A new version of a static Pod inherits startTime and conditions from the existing mirror. */
 function successor(turn: Turn, pod: Pod): PodRecord {
   const { conditions, startTime } = mirrorOf(turn, pod)?.status ?? {}
   const status = { ...pod.status, ...(conditions && { conditions }), ...(startTime && { startTime }) }
   return { ...newRecord(pod), mirror: null, status }
 }
 
-/** Two versions of a pod never run at the same time: the next looks again until the last has ended. */
+/** Starts a static Pod, retrying until any previous version has terminated. */
 function begin(turn: Turn, pod: Pod): void {
   const holder = recordsIn(turn.machine).find((record) => nameOf(record.pod) === nameOf(pod))
   const isSame = holder?.pod.metadata.uid === pod.metadata.uid
@@ -57,7 +57,7 @@ function begin(turn: Turn, pod: Pod): void {
   else after(turn, isSame ? HOUSEKEEPING : errorDelay(turn, holder), { type: 'files/changed' })
 }
 
-/** Nothing is left of a pod: its mirror goes, unless there is another version that it will show. */
+/** Deletes the mirror of a cleaned-up static Pod, unless a new version exists. */
 export function onForgotten(turn: Turn, pod: Pod): void {
   if (!manifestsIn(turn).some((wanted) => nameOf(wanted) === nameOf(pod))) deleteMirror(turn, mirrorOf(turn, pod))
 }
@@ -93,7 +93,7 @@ function createMirror(turn: Turn, { metadata, spec }: Pod, node: Node): void {
 const fits = (mirror: Pod, { metadata }: Pod): boolean =>
   uidOnMachine(mirror) === metadata.uid && !mirror.metadata.deletionTimestamp
 
-/** The record of a pod whose mirror is as it should be, or will be. */
+/** Ensures that the Pod has an up-to-date mirror, creating or replacing it as needed. */
 export function mirrored(turn: Turn, record: PodRecord): PodRecord {
   const { pod } = record
   if (record.removed || record.mirror === undefined) return record
@@ -106,10 +106,10 @@ export function mirrored(turn: Turn, record: PodRecord): PodRecord {
   return { ...record, mirror: null }
 }
 
-/** How often a kubelet looks whether the API server knows of each pod how it is. */
+/** The status manager's sync period. */
 const TELLING = seconds(10)
 
-/** A new mirror knows nothing of how the pod is, until that changes or the kubelet looks. */
+/** Adopts a mirror. A new mirror gets its status at the next change or periodic sync. */
 function reflectedBy(turn: Turn, record: PodRecord, { metadata, status }: Pod): PodRecord {
   if (record.mirror === metadata.uid) return record
   const wait = TELLING - ((turn.at.now - turn.machine.kubelet.startedAt) % TELLING)
@@ -117,17 +117,17 @@ function reflectedBy(turn: Turn, record: PodRecord, { metadata, status }: Pod): 
   return { ...record, mirror: metadata.uid, told: status ?? {}, telling: false }
 }
 
-/** A kubelet looks at a pod again when one of its probes has changed its mind, as those of a new container soon do. */
+/** Approximates the next sync, which a probe result change soon triggers for a new container. */
 const LOOKS_AGAIN = seconds(15)
 
 const tryLater = (turn: Turn, pod: string): void => after(turn, LOOKS_AGAIN, { type: 'mirror/missed', pod })
 
-/** What was made is seen when its news comes. */
+/** Retries a failed mirror creation. A successful one is picked up from the watch. */
 export function mirrorAnswered(turn: Turn, { tag, status }: Extract<ClientFact, { type: 'response/arrived' }>): void {
   if (status && tag.startsWith(ANSWER)) tryLater(turn, tag.slice(ANSWER.length))
 }
 
-/** Somebody has done something to a mirror. One that shows no pod of this machine has no reason to be. */
+/** Handles a watch event for a mirror Pod. Orphaned mirrors are deleted. */
 export function onMirrorChange(turn: Turn, mirror: Pod): void {
   const shown = recordsIn(turn.machine).find(({ pod }) => nameOf(pod) === nameOf(mirror))
   if (shown) keepRecord(turn, mirrored(turn, shown))

@@ -1,5 +1,5 @@
 /**
- * The patch that tells a pod's status: only what changed travels, so that conditions of others survive.
+ * Builds the patch for a Pod's status. It contains only changed fields, so that other owners' conditions survive.
  *
  * Upstream: pkg/util/pod/pod.go (PatchPodStatus)
  */
@@ -10,7 +10,7 @@ import { TOLD } from './pod-status.ts'
 
 const NO_CONDITIONS: readonly PodCondition[] = []
 
-/** A condition as it travels: with nulls for what it loses. */
+/** Adds nulls for the fields that a condition no longer has. */
 function withLosses(before: PodCondition | undefined, condition: PodCondition): Draft {
   const losesReason = before?.reason !== undefined && condition.reason === undefined
   const losesMessage = before?.message !== undefined && condition.message === undefined
@@ -18,7 +18,7 @@ function withLosses(before: PodCondition | undefined, condition: PodCondition): 
   return { ...condition, ...(losesReason && { reason: null }), ...(losesMessage && { message: null }) }
 }
 
-/** Conditions are merged by type: only those that changed travel. */
+/** Conditions merge by type, so only changed ones are sent. */
 function conditionPatch(old: readonly PodCondition[], made: readonly PodCondition[]): readonly Draft[] {
   const changed: Draft[] = []
   for (const condition of made) {

@@ -1,6 +1,6 @@
 /**
- * How a container is made to go: its preStop hook, then SIGTERM, then SIGKILL, all within the grace period. When a whole pod goes,
- * sidecars wait for the containers they serve, and go in the reverse of the order in which they came.
+ * Graceful container termination: the preStop hook, SIGTERM, then SIGKILL after the grace period. When a Pod
+ * terminates, sidecars stop after the regular containers, in reverse start order.
  *
  * Upstream: pkg/kubelet/kuberuntime/{kuberuntime_container,kuberuntime_termination_order}.go
  */
@@ -15,7 +15,7 @@ import { abandonHook, runHook } from './hooks.ts'
 import type { Kill } from './pod-actions.ts'
 import { type PodRecord, type Stopping, withEntry } from './pod-record.ts'
 
-/** Nobody is given less, to be spared needless SIGKILLs. */
+/** The minimum grace period, which avoids unnecessary SIGKILLs. */
 const LEAST_SECONDS = 2
 
 const graceOf = (pod: Pod, record: PodRecord): number =>
@@ -31,7 +31,7 @@ const withStopping = (record: PodRecord, id: string, stopping: Stopping | undefi
   stopping: withEntry(record.stopping, id, stopping),
 })
 
-/** Asks all of these to go. What comes next comes when they are gone. */
+/** Starts stopping the containers. The worker resumes when all have exited. */
 export function stopContainers(turn: Turn, record: PodRecord, kills: readonly Kill[]): PodRecord {
   let next = record
   for (const kill of kills) next = beginStopping(turn, next, kill)
@@ -56,7 +56,7 @@ function beginStopping(turn: Turn, record: PodRecord, kill: Kill): PodRecord {
 const stageEnds = (turn: Turn, record: PodRecord, container: string, when: Millis): void =>
   at(turn, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
 
-/** A sidecar's turn comes when the regular containers and the sidecars after it are gone. */
+/** A sidecar may stop once the regular containers and all later sidecars have exited. */
 function isItsTurn(record: PodRecord, { name, kind }: ContainerRecord): boolean {
   if (kind === 'regular' || record.worker.step?.is !== 'ending') return true
   const inits = initContainersOf(record.pod)
@@ -79,7 +79,7 @@ function signalWhenItsTurn(turn: Turn, record: PodRecord, container: ContainerRe
   return signalContainer(turn, signalled, container, container.stopSignal)
 }
 
-/** Those whose turn has come are told to go. */
+/** Signals the waiting containers that may now stop. */
 export function signalWaiting(turn: Turn, record: PodRecord): PodRecord {
   let next = record
   for (const container of record.runtime.containers)
@@ -93,7 +93,7 @@ export function onPreStopFinished(turn: Turn, record: PodRecord, container: Cont
   return turn.podWorker.goOnAfterStopping(turn, signalWhenItsTurn(turn, record, container))
 }
 
-/** The hook is given up, or the container killed. */
+/** Abandons the preStop hook, or sends SIGKILL. */
 export function onGraceEnded(turn: Turn, record: PodRecord, container: ContainerRecord): PodRecord {
   const stopping = record.stopping[container.id]
   if (!stopping || stopping.deadline > turn.at.now || container.state !== 'running') return record

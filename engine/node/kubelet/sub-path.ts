@@ -1,5 +1,5 @@
 /**
- * A part of a volume, which is mounted as if it were the whole.
+ * subPath and subPathExpr mounts.
  *
  * Upstream: pkg/volume/util/subpath
  */
@@ -8,7 +8,7 @@ import { type Files, fileTree, type Mount, noFiles, normalPath } from '../../ima
 import { setSorted, visitSorted } from '../../std/sorted.ts'
 import { expand } from './environment.ts'
 
-/** Only what lies below a path, as if that were the root. */
+/** Returns the subtree at `path` as a filesystem of its own. */
 function below(files: Files, path: string): Files {
   let part = noFiles
   visitSorted(
@@ -36,7 +36,7 @@ const resolvedSub = (files: Files, sub: string): string => {
 
 const rootMount = (files: Files): Mount => ({ at: '', files, readOnly: false, fileSystem: '', source: '' })
 
-/** A path through `..data` as the path of the file itself. */
+/** Resolves a path through the `..data` symlink. */
 function realPath(files: Files, path: string): string {
   const first = resolvedSub(files, `/${path.split('/')[1]}`)
   const data = resolvedSub(files, '/..data')
@@ -45,7 +45,7 @@ function realPath(files: Files, path: string): string {
     : path
 }
 
-/** The part that a mount asks for, and where in the volume it is. */
+/** Returns the files at a mount's subPath, and the resolved path within the volume. */
 export function partOfVolume(
   all: Files,
   mount: VolumeMount,
@@ -56,7 +56,7 @@ export function partOfVolume(
   return { files: real ? below(all, real) : all, real }
 }
 
-/** The files with everything below a path replaced. */
+/** Replaces the subtree at `path`. */
 export function grafted(files: Files, path: string, part: Files): Files {
   let result = noFiles
   visitSorted(files, (node, key) => {

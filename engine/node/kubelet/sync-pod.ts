@@ -1,6 +1,6 @@
 /**
- * One synchronisation: tell how the pod is, see that its volumes are there, then bring the runtime closer to what the pod
- * asks for. It waits for a sandbox, a pull, a hook, a container that is to go, and goes on from there.
+ * One Pod sync: reports the status, mounts volumes, and reconciles the runtime with the spec. It suspends while waiting
+ * for a sandbox, a pull, a hook or a container to stop.
  *
  * Upstream: pkg/kubelet/kubelet.go (SyncPod), pkg/kubelet/kuberuntime/kuberuntime_manager.go (SyncPod)
  */
@@ -31,7 +31,7 @@ import { startNext } from './start-containers.ts'
 import { stopContainers } from './stop-container.ts'
 import { tellStatus } from './tell-status.ts'
 
-/** What an ordinary machine needs for each step. */
+/** Typical durations of each step. */
 const MOUNTING: Millis = 250
 const MAKING_SANDBOX: Millis = 250
 
@@ -49,12 +49,12 @@ export function syncPod(turn: Turn, record: PodRecord): PodRecord {
 const RETRY_FIRST: Millis = 500
 const RETRY_MOST: Millis = seconds(122)
 
-/** Waits until every volume can be mounted; what cannot is tried again, ever more slowly. */
+/** Waits until every volume can be mounted, retrying with exponential backoff. */
 export function mount(turn: Turn, record: PodRecord, tries: number): PodRecord {
   if (record.mounted) return act(turn, record, 0)
   const problem = mountProblem(turn, record.pod)
   if (!problem) return act(turn, mountVolumes(turn, record), MOUNTING)
-  // What is still on its way is waited for in silence.
+  // A volume that is still being attached has no message and produces no Event.
   if (problem.message) recordEvent(turn, record.pod, 'Warning', 'FailedMount', problem.message)
   const wait = problem.message ? Math.min(RETRY_FIRST * 2 ** tries, RETRY_MOST) : RETRY_FIRST
   const retryAt = turn.at.now + wait
@@ -73,7 +73,7 @@ function act(turn: Turn, record: PodRecord, delay: Millis): PodRecord {
   return perform(turn, probed, actions)
 }
 
-/** What has changed by it is told at once. */
+/** Applies in-place resizes and reports the new status immediately. */
 function resize(turn: Turn, record: PodRecord): PodRecord {
   const grown = growInPlace(turn, record)
   return grown === record
@@ -106,7 +106,7 @@ export function onSandboxCreated(turn: Turn, record: PodRecord): PodRecord {
 
 function addressFor(turn: Turn, { pod }: PodRecord): string | undefined {
   if (pod.spec.hostNetwork) return ''
-  // Only where somebody has been on the machine may a plugin be missing.
+  // A CNI plugin can be missing only if the host has been modified.
   if (turn.machine.services && host().pluginProblem(turn.machine)) return undefined
   const [network, address] = addPod(turn.machine.network, pod.metadata, hostPortsOf(pod))
   turn.machine = { ...turn.machine, network }
@@ -119,14 +119,14 @@ function sandboxFailed(turn: Turn, record: PodRecord, cause: string): PodRecord 
   return finished(turn, record, errorDelay(turn, record))
 }
 
-/** Only this condition is told before containers are started; everything else waits for the next look. */
+/** Only PodReadyToStartContainers is reported before containers start; the rest waits for the next sync. */
 function withReadyToStart(turn: Turn, { status, pod }: PodRecord): PodRecord['status'] {
   const old = status.conditions ?? []
   const conditions = withCondition(old, readyToStart(true), pod.metadata.generation, timestamp(turn.at.now))
   return conditions === old ? status : { ...status, conditions }
 }
 
-/** Ends what has to go, then starts what has to come. */
+/** Kills and then starts containers, as the actions specify. */
 function perform(turn: Turn, record: PodRecord, actions: PodActions): PodRecord {
   const restarting = hasRestartRules(record.pod) && restartAll(turn, record)
   if (restarting) return restarting

@@ -1,7 +1,7 @@
 /**
- * Telling the API server about a pod. One request per pod is under way at a time; what changes meanwhile is told together
- * with the next, so versions that follow each other closely become one. A pod that has ended is deleted for good once
- * everything about it has been told.
+ * The status manager, which reports Pod status to the API server. One request per Pod is in flight at a time, and
+ * changes in the meantime are coalesced. A terminated Pod that is being deleted is removed once its final status is
+ * reported.
  *
  * Upstream: pkg/kubelet/status/status_manager.go
  */
@@ -22,7 +22,7 @@ export const tellStatus = (turn: Turn, record: PodRecord, status: PodStatus): Po
 const withStatus = (record: PodRecord, status: PodStatus): PodRecord =>
   status === record.status ? record : { ...record, status }
 
-/** Sends what has not been told yet, unless an answer is still awaited. */
+/** Sends the status if it changed and no request is in flight. */
 function tell(turn: Turn, record: PodRecord, status = record.status): PodRecord {
   const { told, mirror } = record
   if (record.telling || record.removed || mirror === null) return withStatus(record, status)
@@ -42,8 +42,8 @@ function tell(turn: Turn, record: PodRecord, status = record.status): PodRecord 
 }
 
 /**
- * A kubelet says what its patch comes to. The patch itself is written only when that was refused, because something else is stored by now
- * than what it was made from.
+ * Adds the patch body to a request. The kubelet normally sends only the precomputed result; the patch is needed when
+ * the stored Pod has changed since.
  */
 export function withPatch({ foreseen, ...ask }: Ask): Ask {
   if (ask.body) return ask
@@ -51,7 +51,7 @@ export function withPatch({ foreseen, ...ask }: Ask): Ask {
   return { ...ask, body: statusPatch(uid, of, status) }
 }
 
-/** The last word: the object goes, now that nothing of the pod is left. */
+/** Deletes the API object with a zero grace period, once the Pod is cleaned up. */
 export function deleteWhenDone(turn: Turn, record: PodRecord): PodRecord {
   const { namespace, name, uid, deletionTimestamp } = record.pod.metadata
   if (!isOver(record) || record.telling || record.removed || deletionTimestamp === undefined) return record
@@ -64,13 +64,12 @@ export function deleteWhenDone(turn: Turn, record: PodRecord): PodRecord {
   return { ...record, telling: true }
 }
 
-/** Nothing is on its way that the kubelet has not heard of or has not told yet. */
+/** Whether the kubelet and the API server agree on the Pod, with nothing pending. */
 const isSettled = ({ pod, status, told, wanted, worker }: PodRecord, stored: Pod): boolean =>
   worker.phase === 'syncing' && wanted === null && status === told && !concernsUs(pod, stored)
 
 /**
- * The answer is the pod as it is stored now. It takes the place of the kubelet's own older pod and of the status that was told, so that
- * there is one of each and not two that are equal.
+ * Adopts the Pod from the response, so that the kubelet shares objects with the store instead of keeping equal copies.
  */
 function withStored(record: PodRecord, stored: Pod | undefined): PodRecord {
   if (!stored?.status || !isSettled(record, stored)) return { ...record, telling: false }
@@ -80,7 +79,7 @@ function withStored(record: PodRecord, stored: Pod | undefined): PodRecord {
 
 type Answer = Extract<ClientFact, { type: 'response/arrived' }>
 
-/** A refusal is tried again later; upstream's status manager looks every ten seconds. */
+/** Handles the response. A failed update is retried after ten seconds, the period of upstream's status manager. */
 export function statusAnswered(turn: Turn, record: PodRecord, { status: refusal, object }: Answer): PodRecord {
   if (!refusal) return tell(turn, withStored(record, object as Pod | undefined))
   const answered = { ...record, telling: false }

@@ -1,6 +1,5 @@
 /**
- * The last words of a container: what it wrote to its termination log, or the end of its output if it failed in silence
- * and its policy says so.
+ * A container's termination message: its termination log or, with FallbackToLogsOnError, the tail of its output.
  *
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go (getTerminationMessage)
  */

@@ -1,9 +1,8 @@
 /**
- * The files that a kubelet writes for a pod: of ConfigMaps and Secrets, of what the pod may know about itself, the token of its account,
- * and several of these in one volume.
+ * Generates the files of ConfigMap, Secret, downward API and projected volumes, including ServiceAccount tokens.
  *
  * Upstream: pkg/volume/{configmap,secret,projected,downwardapi}, pkg/kubelet/token
- * Left out: certificates for pods, bundles of trust.
+ * Left out: podCertificate and clusterTrustBundle projections.
  */
 
 import type { KeyToPath, Pod, Volume, VolumeProjection } from '../../api/types.generated.ts'
@@ -62,7 +61,7 @@ interface HeldSource {
   readonly items: readonly KeyToPath[] | undefined
 }
 
-/** The ConfigMap or Secret that a volume is made of, or a part of one: a Secret's name is called otherwise there. */
+/** The ConfigMap or Secret behind a volume or projection. Secret volumes use `secretName`; the others use `name`. */
 function heldSource({ configMap, secret }: Volume | VolumeProjection): HeldSource | undefined {
   const source = configMap ?? secret
   if (!source) return undefined
@@ -70,7 +69,6 @@ function heldSource({ configMap, secret }: Volume | VolumeProjection): HeldSourc
   return { kind: configMap ? 'configmap' : 'secret', name, optional: source.optional ?? false, items: source.items }
 }
 
-/** Most Pods mount nothing that has to be decoded. */
 const filesOf = (object: DataHolder): Readonly<Record<string, string>> =>
   object.kind === 'Secret' || object.binaryData ? filesIn(object) : (object.data ?? {})
 
@@ -103,7 +101,7 @@ function downward(items: DownwardItems | undefined, context: FieldContext, mode:
   return content
 }
 
-/** A kubelet asks for a new token when four fifths of the old one's time are over. */
+/** The kubelet renews a token at 80% of its lifetime. */
 const RENEWED_AFTER = 0.8
 
 function tokenOf(turn: Turn, { pod }: FieldContext, { audience, expirationSeconds = 3600 }: TokenProjection): string {
@@ -125,7 +123,7 @@ function tokenOf(turn: Turn, { pod }: FieldContext, { audience, expirationSecond
 
 const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nkubefold\n-----END CERTIFICATE-----\n'
 
-/** Every namespace is given this map, but a pod may be quicker than the controller that makes it. */
+/** A Pod may start before the root CA publisher has created kube-root-ca.crt in its namespace. */
 const isComing = (turn: Turn, pod: Pod, { kind, name }: HeldSource): boolean =>
   kind === 'configmap' &&
   name === 'kube-root-ca.crt' &&
@@ -151,7 +149,7 @@ function projected(turn: Turn, context: FieldContext, { sources, defaultMode = U
   return content
 }
 
-/** What is in a volume of files that the kubelet writes, or why that cannot be said. */
+/** The contents of a generated volume, or the missing reference. */
 export function contentOf(turn: Turn, context: FieldContext, volume: Volume): Found {
   const { configMap, secret, downwardAPI, projected: parts } = volume
   const mode = (configMap ?? secret ?? downwardAPI)?.defaultMode ?? USUAL_MODE

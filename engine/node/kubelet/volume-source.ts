@@ -6,7 +6,7 @@ import type { Turn } from '../turn.ts'
 import { behindClaim } from './claimed-volume.ts'
 import type { MissingReference } from './missing-reference.ts'
 
-/** The volume as it would be if the pod had named what is behind its claim, or what the pod's Event says. */
+/** Resolves a claim to the volume behind it, or returns the message for the FailedMount Event. */
 export function unclaimed(turn: Turn, pod: Pod, volume: Volume): Volume | MissingReference {
   const claim = claimNameOf(pod.metadata.name, volume)
   const source = claim === undefined ? volume : behindClaim(turn, pod, volume, claim)
@@ -25,6 +25,6 @@ const MODELLED_FIELDS: ReadonlySet<string> = new Set([
   'secret',
 ])
 
-/** The source of a volume that no kubelet here can mount: `nfs`, `csi`. */
+/** Returns the volume's source field if it is not simulated, such as `nfs` or `csi`. */
 export const unmodelledSourceOf = (volume: Volume): string | undefined =>
   Object.keys(volume).find((field) => !MODELLED_FIELDS.has(field))

@@ -1,10 +1,9 @@
 /**
- * Connection tracking: each machine remembers the conversations that pass it and what it rewrote in their first
- * packet, rewrites all further packets alike, and rewrites the answers back. That is why an answer seems to come from
- * the Service.
+ * Connection tracking (conntrack). A machine records the NAT applied to the first packet of a connection, applies it to
+ * later packets, and reverses it on replies, so that they appear to come from the Service IP.
  *
  * Upstream: the kernel's nf_conntrack and nf_nat
- * Left out: timeouts and TCP's states; an entry here is what `conntrack -L` shows while the conversation goes on.
+ * Left out: timeouts and TCP states. An entry is what `conntrack -L` shows for an open connection.
  */
 import type { Packet } from './packet.ts'
 import type { Protocol } from './rule.ts'
@@ -16,7 +15,7 @@ export interface Tuple {
   readonly destinationPort: number
 }
 
-/** The conversation as it was begun, and as the answers look before they are rewritten. */
+/** A conntrack entry: the tuple of the first packet, and the expected tuple of replies before reverse NAT. */
 export interface Conversation {
   readonly protocol: Protocol
   readonly original: Tuple
@@ -56,7 +55,7 @@ export interface Tracked {
   readonly direction: Direction
 }
 
-/** The conversation a packet belongs to, and on which way. */
+/** Finds the entry and direction of a packet. */
 export function findConversation(entries: readonly Conversation[], packet: Packet): Tracked | undefined {
   for (const conversation of entries) {
     if (conversation.protocol !== packet.protocol) continue
@@ -66,29 +65,29 @@ export function findConversation(entries: readonly Conversation[], packet: Packe
   return undefined
 }
 
-/** What the packet must say when it leaves, by the other half of its conversation. */
+/** The tuple after NAT, which is the reverse of the other direction's tuple. */
 const leaving = ({ conversation, direction }: Tracked): Tuple =>
   reversed(direction === 'original' ? conversation.reply : conversation.original)
 
-/** On the way in the destination is rewritten: to the endpoint, or for an answer back to the asker. */
+/** Applies DNAT, or reverses SNAT on a reply. */
 export function rewriteDestination<P extends Packet>(packet: P, tracked: Tracked): P {
   const { destination, destinationPort } = leaving(tracked)
   return { ...packet, destination, destinationPort }
 }
 
-/** On the way out the source is rewritten: masquerade, or for an answer back to the address that was asked. */
+/** Applies SNAT, or reverses DNAT on a reply. */
 export function rewriteSource<P extends Packet>(packet: P, tracked: Tracked): P {
   const { source, sourcePort } = leaving(tracked)
   return { ...packet, source, sourcePort }
 }
 
-/** The conversation is redirected: answers will come from there. */
+/** Records DNAT: replies will come from this address. */
 export const withDnat = (conversation: Conversation, address: string, port: number): Conversation => ({
   ...conversation,
   reply: { ...conversation.reply, source: address, sourcePort: port },
 })
 
-/** The conversation goes out under another address: answers will come to it. */
+/** Records SNAT: replies will go to this address. */
 export const withSnat = (conversation: Conversation, address: string, port: number): Conversation => ({
   ...conversation,
   reply: { ...conversation.reply, destination: address, destinationPort: port },

@@ -1,8 +1,7 @@
 /**
- * What `ping` and `traceroute` see of a trace: who answers, how often the answer was passed on, and which machines passed the question on.
- * The same rules, routes and cut links as for every other packet.
+ * Derives `ping` and `traceroute` results from a packet trace.
  *
- * Left out: what a machine says of an address that nobody has.
+ * Left out: ICMP errors for unassigned addresses.
  */
 import type { Machines } from './machines.ts'
 import type { Hop, Place } from './packet.ts'
@@ -13,11 +12,11 @@ import { sourceFor } from './walk.ts'
 export interface Echo {
   readonly address: string
   readonly isAnswered: boolean
-  /** Of the answer, when it arrives. */
+  /** The TTL of the reply on arrival. */
   readonly ttl: number
-  /** Machines on the way, by the address under which each of them speaks to the asker. */
+  /** The intermediate machines, each by the address from which it would reply. */
   readonly routers: readonly string[]
-  /** It goes over a wire, and not only through one machine. */
+  /** Whether the packet leaves the sender's machine. */
   readonly isFar: boolean
 }
 
@@ -28,13 +27,13 @@ function ttlOf(back: readonly Hop[]): number {
   return last?.packet.ttl ?? FRESH_TTL
 }
 
-/** The machines that routed the question, without the one that asked it. */
+/** The machines that routed the request, excluding the sender. */
 function routersOn(machines: Machines, there: readonly Hop[], from: Place, source: string): readonly string[] {
   const nodes = there.flatMap((hop) => (hop.hop === 'route' ? hop.node : []))
   return (from.of === 'machine' ? nodes.slice(1) : nodes).map((node) => sourceFor(machines.network(node)!, source))
 }
 
-/** Of the world outside only the gateway and neighbours are there: there is no Internet behind them. */
+/** Outside the cluster, only the gateway and hosts on the node network reply. There is no Internet. */
 const isThere = (machines: Machines, place: Place, from: Place, address: string): boolean =>
   place.of !== 'outside' ||
   machines.isNeighbour?.(address) ||

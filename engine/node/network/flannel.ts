@@ -1,10 +1,9 @@
 /**
- * Flannel joins the machines' ranges into one network: every machine writes into its Node where it can be reached, and
- * routes the others' ranges into flannel.1, which wraps each packet into a UDP datagram for the right machine (VXLAN), or
- * to that machine itself (host-gw), if all are on one wire. The API server is its only database; no machine asks another.
+ * Flannel, the cluster's CNI network. Each flanneld publishes its address in Node annotations and routes the other
+ * Nodes' Pod CIDRs through a VXLAN overlay (flannel.1) or directly (host-gw). The API server is its only datastore.
  *
  * Upstream: flannel-io/flannel, pkg/subnet/kube and pkg/backend/vxlan
- * Left out: the backends udp and WireGuard; IPv6; lease renewal (a Node's lease lasts as long as the Node).
+ * Left out: the udp and WireGuard backends; IPv6; lease renewal (a lease lasts as long as its Node).
  */
 import type { KubeObject } from '../../api/object.ts'
 import { macOf } from '../../std/hardware.ts'
@@ -16,15 +15,15 @@ import { comment, type Range, type Rule, type Tables } from './rule.ts'
 export interface FlannelLease {
   readonly node: string
   readonly podCidr: string
-  /** Where the machine is reached by the others. */
+  /** The address at which other machines reach this one. */
   readonly publicIp: string
-  /** The hardware address of its flannel.1; empty where there is none. */
+  /** The MAC address of its flannel.1, or '' with host-gw. */
   readonly mac: string
 }
 
 export type FlannelLeases = Sorted<FlannelLease, number>
 
-/** Of a Node, what flanneld reads. */
+/** The Node fields that flanneld reads. */
 export interface FlannelNode extends KubeObject {
   readonly spec?: { readonly podCIDR?: string }
 }
@@ -44,7 +43,7 @@ export const flannelAnnotations = ({ node, address, backend }: MachineNetwork): 
   [`${PREFIX}/public-ip`]: address,
 })
 
-/** The condition flanneld sets, which takes the taint of a node without network away. */
+/** The condition that flanneld sets, which removes the network-unavailable taint. */
 export const FLANNEL_CONDITION = {
   type: 'NetworkUnavailable',
   status: 'False',
@@ -54,7 +53,7 @@ export const FLANNEL_CONDITION = {
 
 const VTEP_MAC = /"VtepMAC":"([0-9a-f:]+)"/
 
-/** The lease in a Node, or undefined while it has no range or flanneld has not written yet. */
+/** Reads a Node's lease. Undefined until it has a Pod CIDR and flanneld's annotations. */
 export function leaseOf({ metadata, spec }: FlannelNode): FlannelLease | undefined {
   const publicIp = metadata.annotations?.[`${PREFIX}/public-ip`]
   const data = metadata.annotations?.[`${PREFIX}/backend-data`]
@@ -69,8 +68,8 @@ const sameLease = (a: FlannelLease | undefined, b: FlannelLease | undefined): bo
   a === b || (a?.node === b?.node && a?.podCidr === b?.podCidr && a?.publicIp === b?.publicIp && a?.mac === b?.mac)
 
 /**
- * The leases after a Node changed. Machines that have seen the same Nodes may share one map: only the map's pointer is
- * kept in each `MachineNetwork`. The same map if nothing of interest changed.
+ * Updates the leases after a Node change. Returns the same map if the lease is unchanged, so that machines can share
+ * it.
  */
 export function withNode(
   leases: FlannelLeases,
@@ -86,7 +85,7 @@ export function withNode(
 
 const leasesByNodes = new WeakMap<Sorted<KubeObject>, FlannelLeases>()
 
-/** The leases in all Nodes of a store (`collectionOf(seen, 'nodes').objects`); computed once for the same Nodes. */
+/** The leases of all Nodes in a store, memoized on the collection. */
 export function leasesOf(nodes: Sorted<KubeObject>): FlannelLeases {
   const known = leasesByNodes.get(nodes)
   if (known) return known
@@ -99,28 +98,28 @@ export function leasesOf(nodes: Sorted<KubeObject>): FlannelLeases {
   return leases
 }
 
-/** flanneld of a machine sees these leases: routes, neighbours and forwarding entries follow. */
+/** Sets the leases that a machine's flanneld sees. Routes, neighbor and FDB entries are derived from them. */
 export const flannelSees = (network: MachineNetwork, leases: FlannelLeases): MachineNetwork =>
   network.leases === leases ? network : { ...network, leases }
 
-/** flanneld starts: it needs the Node's range, writes subnet.env and makes flannel.1. */
+/** Starts flanneld with the Node's Pod CIDR, which creates subnet.env and flannel.1. */
 export const flannelStarts = (network: MachineNetwork, podCidr: string): MachineNetwork =>
   network.overlay && network.podCidr === podCidr ? network : { ...network, podCidr, overlay: true }
 
-/** The lease of another machine in whose range the address lies. All ranges have the length of one's own. */
+/** Finds the remote lease that contains an address. All Pod CIDRs have the same prefix length. */
 export function leaseFor({ leases, podCidr, node }: MachineNetwork, address: string): FlannelLease | undefined {
   if (podCidr === undefined) return undefined
   const lease = getSorted(leases, networkOf(parseIpv4(address) ?? 0, parseCidr(podCidr).length))
   return lease && lease.node !== node ? lease : undefined
 }
 
-/** The address of a machine's flannel.1: the first of its range. */
+/** The address of flannel.1: the first in the Pod CIDR. */
 export const vtepAddress = (podCidr: string): string => nth(parseCidr(podCidr), 0)
 
-/** The address of a machine's cni0: the second of its range, every pod's gateway. */
+/** The address of cni0, the Pods' gateway: the second in the Pod CIDR. */
 export const gatewayOf = (podCidr: string): string => nth(parseCidr(podCidr), 1)
 
-/** /run/flannel/subnet.env, which the flannel CNI plugin makes the bridge's configuration of. */
+/** /run/flannel/subnet.env, from which the flannel CNI plugin configures the bridge plugin. */
 export const subnetEnv = ({ clusterCidr, podCidr, backend }: MachineNetwork): string =>
   podCidr === undefined
     ? ''
@@ -145,7 +144,7 @@ const masquerade = (source: Range, destination: Range, to: 'RETURN' | 'MASQUERAD
   target: { to },
 })
 
-/** Pods keep their address among themselves; whoever leaves the pods' network goes under the machine's. */
+/** Traffic between Pods keeps its source IP; traffic that leaves the Pod network is masqueraded. */
 const masqueradeRules = (pods: string, own: string): readonly Rule[] => [
   { matches: [{ match: 'mark', mark: 0x4000 }, ...MASQUERADE], target: { to: 'RETURN' } },
   masquerade(range(own), range(pods), 'RETURN'),

@@ -1,6 +1,6 @@
 /**
- * A packet on one machine: what its kernel knows about it, which rules it meets on the way in and on the way out, and
- * at which interfaces it is seen.
+ * A packet's passage through one machine: conntrack, the netfilter hooks, NetworkPolicy checks, and the hops recorded
+ * for the trace.
  *
  * Upstream: the kernel's netfilter hooks and nf_conntrack
  */
@@ -24,7 +24,7 @@ import { isLocalAddress } from './route.ts'
 import type { ConnectionState, Hook, TableName, Tables } from './rule.ts'
 import { machineTables } from './tables.ts'
 
-/** What is gathered while packets travel; a trace keeps one for request and answer. */
+/** The state accumulated by one trace, over the request and the reply. */
 export interface Walk {
   readonly machines: Machines
   readonly hops: Hop[]
@@ -43,20 +43,19 @@ export interface Stopped {
   readonly arrived: false
   readonly outcome: Outcome
   readonly words: string
-  /** The machine that says so, and about which packet; absent when nobody says anything. */
+  /** The ICMP error to send back: its sender, the offending packet and its type. Absent for a silent drop. */
   readonly said?: { readonly node: string; readonly about: Packet; readonly note: string }
 }
 
 export type Arrival = Arrived | Stopped
 
-/** A packet on one machine. */
 export interface Flight {
   readonly node: string
   readonly network: MachineNetwork
   readonly tables: Tables
   packet: Packet
   tracked: Tracked | undefined
-  /** The first packet of its conversation here: only that one is shown to the nat table. */
+  /** Whether this is the connection's first packet here. Only that one traverses the nat table. */
   fresh: boolean
   mark: number
 }
@@ -150,14 +149,14 @@ function track(walk: Walk, flight: Flight, conversation: Conversation): void {
   flight.tracked = { conversation, direction: 'original' }
 }
 
-/** A conversation whose first packet did not get through is never confirmed. */
+/** Removes the unconfirmed conntrack entry of a dropped first packet. */
 function forget(walk: Walk, { node, tracked, fresh }: Flight): void {
   if (!fresh || !tracked) return
   const list = conversationsOf(walk, node)
   list.splice(list.indexOf(tracked.conversation), 1)
 }
 
-/** A packet enters a machine's network stack: it is known, or the nat table decides where its conversation goes. */
+/** Enters a machine's network stack: applies an existing conntrack entry, or runs the mangle and nat tables. */
 export function enter(walk: Walk, node: string, packet: Packet, hook: 'PREROUTING' | 'OUTPUT'): Flight | Stopped {
   const network = walk.machines.network(node)
   if (!network) return machineOff(node)
@@ -179,7 +178,7 @@ export function enter(walk: Walk, node: string, packet: Packet, hook: 'PREROUTIN
   return flight
 }
 
-/** The last rules before a packet leaves: masquerading. */
+/** Runs POSTROUTING, which applies masquerading. */
 export function leave(walk: Walk, flight: Flight, outgoing: string): void {
   if (!flight.tracked) return
   if (flight.fresh && consult(walk, flight, 'nat', 'POSTROUTING').verdict === 'MASQUERADE') {
@@ -193,7 +192,7 @@ export function leave(walk: Walk, flight: Flight, outgoing: string): void {
 
 const lastRule = (rules: readonly string[]): string => rules.at(-1) ?? ''
 
-/** The filter table, or what is said before any address is rewritten: undefined when the packet may go on. */
+/** Runs a filtering table at a hook. Returns undefined if the packet is accepted. */
 export function screen(walk: Walk, flight: Flight, hook: Hook, table: TableName = 'filter'): Stopped | undefined {
   const { verdict, rules } = consult(walk, flight, table, hook)
   if (verdict !== 'DROP' && verdict !== 'REJECT') return undefined
@@ -205,7 +204,7 @@ export function screen(walk: Walk, flight: Flight, hook: Hook, table: TableName 
   return { ...failed('rejected', `the connection to ${endpointText(packet)} was refused ${where}`), said }
 }
 
-/** Network policies judge the first packet of a connection where it is about to leave with its last destination and its first source. */
+/** Enforces NetworkPolicies on a connection's first packet, after DNAT and before SNAT. */
 export function policed(walk: Walk, flight: Flight, hook: 'INPUT' | 'POSTROUTING'): Stopped | undefined {
   const { node, packet, fresh } = flight
   const judged = fresh ? walk.machines.judge?.(node, hook, packet) : undefined

@@ -1,6 +1,6 @@
 /**
- * Plugging a pod in: host-local gives it an address of the machine's range, and bridge makes the pair of interfaces
- * and puts one end into cni0. No other machine is asked, which is why the ranges must not overlap.
+ * CNI ADD and DEL. The host-local IPAM plugin allocates an IP address from the node's Pod CIDR, and the bridge plugin
+ * attaches a veth pair to cni0. Allocation is local, so Pod CIDRs must not overlap.
  *
  * Upstream: containernetworking/plugins, plugins/ipam/host-local and plugins/main/bridge
  */
@@ -15,10 +15,10 @@ export interface PodIdentity {
   readonly name: string
 }
 
-/** What the pod's containers want of the machine's ports. */
+/** A host port that a container requests. */
 export type WantedPort = Omit<HostPort, 'address' | 'uid'>
 
-/** The gateway is the first address; the last is for broadcasts. */
+/** Finds the next free address, skipping the network, gateway and broadcast addresses. */
 function nextAddress(network: MachineNetwork, range: Cidr): string | undefined {
   const first = range.base + 2
   const count = lastOf(range) - first
@@ -30,18 +30,18 @@ function nextAddress(network: MachineNetwork, range: Cidr): string | undefined {
   return undefined
 }
 
-/** Addresses are given in turn: until as many pods have come as there are, the next one has never been given. */
+/** Allocation is round-robin, so until the range wraps around the next address is known to be free. */
 const isUnused = ({ nextIndex }: MachineNetwork, count: number): boolean => nextIndex - FIRST_POD_INDEX < count
 
-/** The words of the plugin when a machine's range is used up. */
+/** The plugin's error for an exhausted range. */
 export const noAddressLeft = (podCidr: string): string => {
   const range = parseCidr(podCidr)
   return `no IP addresses available in range set: ${formatIpv4(range.base + 1)}-${formatIpv4(lastOf(range) - 1)}`
 }
 
 /**
- * The network with the pod plugged in, and the pod's address. Asked again for the same pod it gives the same. Undefined
- * when the machine has no range yet or none is free (`noAddressLeft`).
+ * CNI ADD: attaches a Pod and returns its IP address. Idempotent. The address is undefined if the node has no Pod CIDR
+ * or no free address.
  */
 export function addPod(
   network: MachineNetwork,
@@ -66,7 +66,7 @@ export function addPod(
   return [{ ...grown, hostPorts: [...network.hostPorts, ...opened] }, address]
 }
 
-/** The network without the pod; the same network if it was not plugged in. */
+/** CNI DEL: detaches a Pod. Returns the same network if it was not attached. */
 export function removePod(network: MachineNetwork, uid: string): MachineNetwork {
   const pods = deleteSorted(network.pods, uid)
   if (pods === network.pods) return network
@@ -78,7 +78,7 @@ export function removePod(network: MachineNetwork, uid: string): MachineNetwork 
   }
 }
 
-/** After a loss of power no interface of a pod is left; the address that was given last is still written down. */
+/** Removes all Pod interfaces after a reboot. The last reserved address persists. */
 export const unplugAll = (network: MachineNetwork): MachineNetwork => ({
   ...network,
   pods: emptySorted(),

@@ -1,8 +1,8 @@
 /**
- * A port of the machine that leads into one pod (`hostPort`): whoever asks the machine there gets the pod's answer, from outside as well.
+ * The CNI portmap plugin, which implements `hostPort` with DNAT rules.
  *
  * Upstream: containernetworking/plugins, plugins/meta/portmap
- * Left out: a chain for each pod.
+ * Left out: per-Pod chains.
  */
 import { parseCidr } from '../../std/ipv4.ts'
 import { comment, jump, type Protocol, type Rule, type Tables } from './rule.ts'
@@ -10,12 +10,12 @@ import { comment, jump, type Protocol, type Rule, type Tables } from './rule.ts'
 export interface HostPort {
   readonly protocol: Protocol
   readonly port: number
-  /** Of the machine's addresses only this one; any when absent. */
+  /** Restricts the mapping to one host address. */
   readonly hostIp?: string
-  /** Where it leads. */
+  /** The Pod IP. */
   readonly address: string
   readonly targetPort: number
-  /** Whose it is. */
+  /** The Pod's UID. */
   readonly uid: string
 }
 
@@ -27,7 +27,7 @@ const TO_LOCAL: readonly Rule[] = [
   { matches: [{ match: 'addrtype', side: 'dst', type: 'LOCAL' }], target: jump('CNI-HOSTPORT-DNAT') },
 ]
 
-/** A pod that asks for itself by way of its machine, and the machine by its loopback, must hear the answer from the machine. */
+/** Hairpin and loopback traffic is masqueraded, so that replies return through the host. */
 function rulesFor({ protocol, port, hostIp, address, targetPort }: HostPort): readonly Rule[] {
   const asked = {
     protocol,

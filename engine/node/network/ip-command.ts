@@ -1,10 +1,8 @@
 /**
- * A machine's network as the commands `ip` and `bridge` show it, and the files of the CNI plugins. What one looks at
- * on a node when a pod cannot be reached.
+ * The output of `ip` and `bridge` for a machine or Pod, and the CNI plugins' files.
  *
- * Upstream: iproute2; flannel's and the CNI plugins' files
- * Left out: interfaces that do not belong to the cluster; what the kernel learned and forgot with time (neighbours on
- * the bridge are shown as if used just now).
+ * Upstream: iproute2; the files of Flannel and the CNI plugins
+ * Left out: interfaces unrelated to the cluster; aging of neighbor entries, which are always REACHABLE.
  */
 
 import { linkLocal, macOf } from '../../std/hardware.ts'
@@ -14,22 +12,21 @@ import { type FlannelLease, gatewayOf, VNI, VXLAN_PORT, vtepAddress } from './fl
 import { type MachineNetwork, type PodLink, podLink, vethOf } from './machine-network.ts'
 import { routeTexts } from './route.ts'
 
-/** A network interface, as its kernel knows it. */
 export interface Link {
   readonly index: number
   readonly name: string
-  /** The number of the other end, in another network: `@if7`. */
+  /** The index of the veth peer in another network namespace: `@if7`. */
   readonly peer?: number
   readonly mtu: number
   readonly master?: string
   readonly isUp?: boolean
-  /** Taken down here, or at the other end. */
+  /** Whether this end or its peer is administratively down. */
   readonly isDown?: 'here' | 'there'
-  /** Of no use but to have addresses. */
+  /** A dummy interface, which only holds addresses. */
   readonly isDummy?: true
   readonly queue?: number
   readonly hardware: string
-  /** What iproute2 knows besides: in which network the other end is. */
+  /** The peer's network namespace, as iproute2 prints it. */
   readonly elsewhere?: string
   readonly addresses: readonly (readonly [family: 'inet' | 'inet6', text: string])[]
 }
@@ -48,7 +45,6 @@ function flagsOf(link: Link): string {
   return link.isDown ? DOWN[link.isDown] : ETHERNET
 }
 
-/** What `ip` calls the state of a link. */
 export function stateOf({ isUp, isDown }: Link): string {
   if (isDown) return isDown === 'here' ? 'DOWN' : 'LOWERLAYERDOWN'
   return isUp ? 'UP' : 'UNKNOWN'
@@ -67,7 +63,7 @@ export const linkLines = (link: Link, mode = ''): readonly string[] => [
   `    link/${hardwareText(link)}${link.elsewhere ? ` ${link.elsewhere}` : ''}`,
 ]
 
-/** The same in busybox, which cannot see whether an end in another network is up. */
+/** The same in busybox, which shows M-DOWN for any peer in another namespace. */
 export const busyboxLinkLines = (link: Link): readonly string[] => [
   `${link.index}: ${nameText(link)}: <${flagsOf(link)}${link.peer === undefined ? '' : ',M-DOWN'}> mtu ${link.mtu} qdisc ${queueingOf(link)} ${link.master ? `master ${link.master} ` : ''}${link.queue ? `qlen ${link.queue}` : ''}`,
   `    link/${hardwareText(link)}`,
@@ -96,7 +92,7 @@ const broadcastOf = (cidr: string): string => formatIpv4(lastOf(parseCidr(cidr))
 
 const lengthOf = (cidr: string): number => parseCidr(cidr).length
 
-/** The hardware address of a pod's eth0 and of the machine's end of its link. */
+/** The MAC addresses of the two ends of a Pod's veth pair. */
 export const podMac = ({ uid }: PodLink): string => macOf('pod', uid)
 export const vethMac = ({ uid }: PodLink): string => macOf('veth', uid)
 
@@ -152,7 +148,7 @@ export const machineLinks = (network: MachineNetwork): readonly Link[] => [
   ...linksOf(network).map(vethLink),
 ]
 
-/** The interface kube-ipvs0 of kube-proxy in IPVS mode, which came last. */
+/** The kube-ipvs0 interface that kube-proxy creates in IPVS mode. */
 export const balancingLink = ({ node, nextIndex }: MachineNetwork, addresses: readonly string[]): Link => ({
   index: nextIndex,
   name: 'kube-ipvs0',
@@ -191,18 +187,18 @@ const sortedLines = (lines: readonly string[]): string =>
     .map((line) => `${line} \n`)
     .join('')
 
-/** The other ends of flannel.1. */
+/** The remote VXLAN tunnel endpoints. */
 const remoteEnds = (network: MachineNetwork): readonly FlannelLease[] =>
   network.backend === 'vxlan' ? otherLeases(network) : []
 
-/** `ip neigh`: flannel.1's neighbours are written by flanneld and never asked for. */
+/** `ip neigh`. flanneld writes permanent entries for flannel.1, so it needs no ARP. */
 export const ipNeigh = (network: MachineNetwork): string =>
   sortedLines([
     ...remoteEnds(network).map(({ podCidr, mac }) => `${vtepAddress(podCidr)} dev flannel.1 lladdr ${mac} PERMANENT`),
     ...linksOf(network).map((link) => `${link.address} dev cni0 lladdr ${podMac(link)} REACHABLE`),
   ])
 
-/** The groups every Ethernet interface listens to: all hosts, and its own IPv6 address' neighbours. */
+/** The multicast groups of every Ethernet interface: all hosts, and its IPv6 solicited-node address. */
 const groupsOf = (name: string, mac: string, ...more: readonly string[]): readonly string[] =>
   ['01:00:5e:00:00:01', '33:33:00:00:00:01', `33:33:ff:${mac.slice(9)}`, ...more].map(
     (group) => `${group} dev ${name} self permanent`,
@@ -220,7 +216,7 @@ const portEntries = (link: PodLink): readonly string[] => [
   `${podMac(link)} dev ${vethOf(link)} master cni0`,
 ]
 
-/** `bridge fdb show`: behind which port, or on which machine, a hardware address is. */
+/** `bridge fdb show`: the port or remote machine for each MAC address. */
 export function bridgeFdb(network: MachineNetwork): string {
   const remote = remoteEnds(network).map(({ mac, publicIp }) => `${mac} dev flannel.1 dst ${publicIp} self permanent`)
   const own = groupsOf('eth0', macOf(network.node, 'eth0'))
@@ -244,7 +240,7 @@ export const bridgeLink = (network: MachineNetwork): string =>
 export const vxlanText = ({ address }: MachineNetwork): string =>
   `vxlan id ${VNI} local ${address} dev eth0 srcport 0 0 dstport ${VXLAN_PORT} nolearning ttl auto ageing 300`
 
-/** /etc/cni/net.d: what the runtime runs for every pod. */
+/** The CNI configuration in /etc/cni/net.d. */
 export const cniConfig = ({ podCidr, clusterCidr }: MachineNetwork): string =>
   [
     '{"name": "cbr0", "cniVersion": "0.3.1", "plugins": [',
@@ -254,10 +250,10 @@ export const cniConfig = ({ podCidr, clusterCidr }: MachineNetwork): string =>
     '',
   ].join('\n')
 
-/** Where host-local notes which addresses it has given. */
+/** The directory in which host-local records its allocations. */
 export const ADDRESSES = '/var/lib/cni/networks/cbr0'
 
-/** The files of host-local: one for each address that is given, and the last one it gave. */
+/** host-local's files: one per allocated address, the last reserved address and a lock. */
 export const hostLocalFiles = (network: MachineNetwork): readonly string[] => [
   ...linksOf(network)
     .map(({ address }) => address)
@@ -267,7 +263,7 @@ export const hostLocalFiles = (network: MachineNetwork): readonly string[] => [
   `${ADDRESSES}/lock`,
 ]
 
-/** `sysctl` of what the cluster's network needs. */
+/** `sysctl` output for the settings that cluster networking needs. */
 export const sysctlText = ({ sysctls }: MachineNetwork): string =>
   Object.entries(sysctls)
     .map(([name, value]) => `${name} = ${value}\n`)

@@ -1,17 +1,16 @@
 /**
- * Rules as `iptables -L` prints them: in columns, and in other words than those they were written in. It is what guides have one read to see
- * where a Service leads.
+ * Formats rules as `iptables -L` does.
  *
- * Upstream: iptables 1.8.11 of netfilter.org (the nft variant), counters at zero
- * Left out: names of addresses, and of all but well-known ports.
+ * Upstream: iptables 1.8.11 of netfilter.org (the nft variant), with counters at zero
+ * Left out: reverse lookup of addresses; names of all but well-known ports.
  */
 import { hex, isHook, not } from './iptables-save.ts'
 import type { Chains, Match, Range, Rule, Target } from './rule.ts'
 
 export interface Listing {
-  /** Addresses and ports as numbers. */
+  /** -n: prints addresses and ports as numbers. */
   readonly isNumeric: boolean
-  /** With counters and interfaces. */
+  /** -v: adds counters and interfaces. */
   readonly isVerbose: boolean
   readonly hasLineNumbers: boolean
 }
@@ -92,7 +91,6 @@ const headings = ({ isVerbose, hasLineNumbers }: Listing): string =>
     'source               destination         ',
   ].join('')
 
-/** One chain of a table. */
 export function listChain(chains: Chains, chain: string, listing: Listing): string {
   const rules = (chains[chain] ?? []).map((rule, index) => ruleLine(rule, index, listing))
   return `${[title(chains, chain, listing), headings(listing), ...rules].join('\n')}\n`

@@ -1,8 +1,7 @@
 /**
- * Rules as `iptables-save` prints them. What one reads on a node when a Service does not answer, so it is the same
- * text to the last blank.
+ * Formats rules exactly as `iptables-save` does, including whitespace.
  *
- * Upstream: iptables-save of netfilter.org (the nft variant), counters at zero.
+ * Upstream: iptables-save of netfilter.org (the nft variant), with counters at zero
  */
 import type { Chains, Match, Range, Rule, TableName, Tables, Target } from './rule.ts'
 import { HOOKS } from './rule.ts'
@@ -58,10 +57,10 @@ export function printRule(chain: string, rule: Rule): string {
 
 const byName = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-/** Whether the kernel itself enters a chain. The table mangle has all of those. */
+/** Whether a chain is built in. The mangle table has all built-in chains. */
 export const isHook = (chain: string): boolean => (HOOKS.mangle as readonly string[]).includes(chain)
 
-/** In the order in which they are printed: the kernel's own, then the others by name. */
+/** The chains in output order: built-in ones first, then the rest by name. */
 export const chainNames = (table: TableName, chains: Chains): readonly string[] => [
   ...HOOKS[table],
   ...Object.keys(chains)

@@ -1,10 +1,9 @@
 /**
- * What one machine knows of the network: its own address, the range its pods get addresses from, the pods plugged
- * into its bridge, and the leases of all other machines. Everything a learner sees with `ip addr`, `ip route` or
- * `bridge fdb` follows from it.
+ * The network state of one machine: its address, its Pod CIDR, the Pods on its bridge, and the Flannel leases. The
+ * output of `ip addr`, `ip route` and `bridge fdb` is derived from it.
  *
- * Upstream: the kernel's network configuration, as the CNI plugins bridge and host-local and flanneld leave it.
- * Left out: several networks or interfaces per machine, IPv6, traffic shaping.
+ * Upstream: the kernel's network configuration, as set up by flanneld and the bridge and host-local CNI plugins
+ * Left out: multiple networks or interfaces per machine, IPv6, traffic shaping.
  */
 
 import { vethName } from '../../std/hardware.ts'
@@ -12,46 +11,45 @@ import { emptySorted, getSorted, type Sorted, visitSorted } from '../../std/sort
 import type { FlannelLease } from './flannel.ts'
 import type { HostPort } from './host-ports.ts'
 
-/** One end in the pod as eth0, the other in the machine's bridge. */
+/** A veth pair, with eth0 in the Pod and the other end on the bridge. */
 export interface PodLink {
   readonly uid: string
   readonly name: string
   readonly address: string
-  /** The kernel's number of the machine's end. */
+  /** The interface index of the host end. */
   readonly index: number
-  /** Somebody took the machine's end down: nothing passes. */
+  /** Set if the host end is administratively down. */
   readonly isDown?: true
 }
 
-/** The wire between the machines. */
+/** The node network. */
 export interface Uplink {
   readonly cidr: string
   readonly gateway: string
 }
 
-/** The network that the machines share with the learner's own computer. */
+/** The network that the machines share with the user's computer. */
 export const WIRE: Uplink = { cidr: '172.18.0.0/16', gateway: '172.18.0.1' }
 
 export interface MachineNetwork {
   readonly node: string
   readonly address: string
   readonly uplink: Uplink
-  /** The range of all pods of the cluster. */
+  /** The CIDR of all Pods in the cluster. */
   readonly clusterCidr: string
-  /** Undefined until the Node has been given one: no pod can be plugged in before. */
+  /** Undefined until the Node is assigned one. No Pod can be attached before then. */
   readonly podCidr?: string
-  /** How Flannel reaches other machines' pods: wrapped into VXLAN, or with the machines themselves as gateways. */
+  /** The Flannel backend: VXLAN encapsulation, or direct routes through the other machines. */
   readonly backend: 'vxlan' | 'host-gw'
   /** flanneld runs and has written subnet.env. */
   readonly overlay: boolean
-  /** By the first address of their range; the machine's own among them. */
+  /** Keyed by the base address of their Pod CIDR. Includes this machine's own. */
   readonly leases: Sorted<FlannelLease, number>
   readonly pods: Sorted<PodLink>
-  /** Ports of the machine that lead into pods. */
   readonly hostPorts: readonly HostPort[]
-  /** What host-local gave last, so that an address just freed is not given again at once. */
+  /** The last address that host-local allocated, so that freed addresses are not reused immediately. */
   readonly lastReserved?: string
-  /** The bridge appears with the first pod and stays. */
+  /** Whether cni0 exists. It is created with the first Pod. */
   readonly bridged: boolean
   readonly nextIndex: number
   readonly sysctls: Readonly<Record<string, number>>
@@ -60,7 +58,7 @@ export interface MachineNetwork {
 /** lo, eth0, flannel.1 and cni0 come before any pod. */
 export const FIRST_POD_INDEX = 5
 
-/** What kube-proxy, the kubelet and the installation need to be so. */
+/** The sysctls that kube-proxy and the kubelet require. */
 const SYSCTLS: Readonly<Record<string, number>> = {
   'net.ipv4.ip_forward': 1,
   'net.ipv4.conf.all.route_localnet': 1,
@@ -89,7 +87,7 @@ export const machineNetwork = (
   sysctls: SYSCTLS,
 })
 
-/** Who has an address. A machine has few pods, and is asked only when a packet comes. */
+/** Finds a Pod by IP address. A linear scan is enough for the few Pods of a machine. */
 export function podAt({ pods }: MachineNetwork, address: string): PodLink | undefined {
   let found: PodLink | undefined
   visitSorted(pods, (link) => {
@@ -99,7 +97,7 @@ export function podAt({ pods }: MachineNetwork, address: string): PodLink | unde
   return found
 }
 
-/** The machine's end of the pair: `veth` and eight letters. */
+/** The name of the host end of the veth pair. */
 export const vethOf = ({ uid }: PodLink): string => vethName(uid)
 
 export const podLink = (network: MachineNetwork, uid: string): PodLink | undefined => getSorted(network.pods, uid)

@@ -1,6 +1,6 @@
 /**
- * What a trace asks about the cluster: the machines' networks and rules, who listens where, and which links are cut.
- * Whoever has a world gives the answers as functions; a trace only looks up what the packet meets.
+ * The view of the cluster that a packet trace needs: networks, rules, listeners and partitions. It is a set of
+ * callbacks, so a trace looks up only what the packet encounters.
  */
 import type { Draw } from '../../std/draw.ts'
 import type { MachineNetwork } from './machine-network.ts'
@@ -9,29 +9,29 @@ import type { Judgement } from './policies.ts'
 import type { Protocol, Tables } from './rule.ts'
 
 export interface Machines {
-  /** Undefined: no such machine, or it is off. */
+  /** Undefined if the machine does not exist or is off. */
   readonly network: (node: string) => MachineNetwork | undefined
-  /** What kube-proxy has written there. */
+  /** The rules that kube-proxy has programmed on a machine. */
   readonly proxyTables: (node: string) => Tables
-  /** The machine whose own address this is. */
+  /** The machine that has this address. */
   readonly nodeOf: (address: string) => string | undefined
-  /** Whether a host that is no node of the cluster has this address on the machines' wire. */
+  /** Whether a host outside the cluster has this address on the node network. */
   readonly isNeighbour?: (address: string) => boolean
-  /** Whether a process listens; for pods the address is always its own. */
+  /** Whether a process is listening. For a Pod, the address is always its own. */
   readonly listens: (place: Place, protocol: Protocol, address: string, port: number) => boolean
-  /** Whether the wire between two machines is cut; `outside` counts as one. */
+  /** Whether two machines are partitioned. `outside` counts as a machine. */
   readonly isCut?: (from: string, to: string) => boolean
-  /** Session affinity: whether a machine sent this source to this endpoint within so many seconds. */
+  /** Session affinity: whether the machine sent this source to this endpoint within the given time. */
   readonly remembers?: (node: string, endpointChain: string, source: string, seconds: number) => boolean
-  /** What network policies say on a machine of the first packet of a connection; undefined when none has a say there. */
+  /** The NetworkPolicy decision for a connection's first packet, or undefined if no policy applies. */
   readonly judge?: (node: string, hook: 'INPUT' | 'POSTROUTING', packet: Packet) => Judgement | undefined
-  /** Whether a machine's cni0, or a pod, has asked for this address before. By default everybody has. */
+  /** Whether the ARP cache of a machine's cni0, or of a Pod, has this address. Defaults to true. */
   readonly knowsNeighbour?: (asker: string, address: string) => boolean
-  /** To which machine the world outside sends a packet for an address that no machine has: a load balancer's, say. */
+  /** The machine to which an external packet is routed if no machine has its address, as for a load balancer IP. */
   readonly outsideRoute?: (packet: Packet) => string | undefined
-  /** Choices among equals, by purpose. */
+  /** Keyed randomness. */
   readonly draw: Draw
 }
 
-/** The name under which a pod appears in `knowsNeighbour`. */
+/** The key of a Pod in `knowsNeighbour`. */
 export const podNeighbour = (node: string, uid: string): string => `${node}/${uid}`

@@ -1,10 +1,8 @@
 /**
- * Before the first packet to an address somebody has to ask who has it (ARP). The bridge passes the question to all its
- * ports, so every pod of the machine hears it.
+ * ARP resolution before the first packet to an address. The bridge floods the request to every Pod on the machine.
  *
- * Upstream: the kernel's neighbour table
- * Left out: neighbours on the wire between machines (they are known), the check after five seconds whether they are
- * still there.
+ * Upstream: the kernel's neighbor table
+ * Left out: ARP between machines, whose entries are assumed present; the reachability probe after five seconds.
  */
 import { sortedValues } from '../../std/sorted.ts'
 import { gatewayOf } from './flannel.ts'
@@ -27,7 +25,7 @@ const atBridge = (node: string): Asking => ({ node, interface: 'cni0' })
 const atVeth = (node: string, link: PodLink): Asking => ({ node, interface: vethOf(link), pod: link.name })
 const inPod = (node: string, link: PodLink): Asking => ({ node, interface: 'eth0', pod: link.name })
 
-/** Whether the question must be asked first; the answer is known from then on. */
+/** Whether an ARP request is needed. Marks the address as resolved. */
 function mustAsk(walk: Walk, asker: string, address: string): boolean {
   const key = `${asker} ${address}`
   if (walk.resolved.has(key) || (walk.machines.knowsNeighbour?.(asker, address) ?? true)) return false
@@ -35,7 +33,10 @@ function mustAsk(walk: Walk, asker: string, address: string): boolean {
   return true
 }
 
-/** cni0 asks all its ports for an address; at most one pod has it. It asks in the packet's name, if that is its own. */
+/**
+ * Sends an ARP request from cni0. Its sender is the packet's source if that is local, and otherwise the gateway
+ * address.
+ */
 export function bridgeAsks(
   walk: Walk,
   { node, network, packet }: Flight,
@@ -57,7 +58,7 @@ export function bridgeAsks(
     say(walk, place, answer, `${address} is at ${podFrame(target)}`)
 }
 
-/** A pod asks for its gateway. The bridge sends the question back to its own port too, because it is in hairpin mode. */
+/** Sends an ARP request from a Pod. In hairpin mode the bridge also floods it back to the sender's port. */
 export function podAsks(walk: Walk, node: string, network: MachineNetwork, link: PodLink, address: string): void {
   if (!mustAsk(walk, podNeighbour(node, link.uid), address)) return
   const question = `request who has ${address} tell ${link.address}`
@@ -71,7 +72,7 @@ export function podAsks(walk: Walk, node: string, network: MachineNetwork, link:
   say(walk, atBridge(node), frame, question)
   const holder = podAt(network, address)
   const name = holder ? podFrame(holder) : `${node}/cni0`
-  // Who is asked learns who asks.
+  // The target of an ARP request learns the sender's address.
   if (!holder) walk.resolved.add(`${node} ${link.address}`)
   const answer: Frame = { source: name, destination: podFrame(link) }
   const from = holder ? [inPod(node, holder), atVeth(node, holder)] : [atBridge(node)]

@@ -1,16 +1,16 @@
 /**
- * Follows the rules of one table for one packet: from the kernel's chain through the chains it jumps to, until a rule
- * decides. This is the place where a Service's address becomes a pod's, and where a refusal comes from.
+ * Evaluates one netfilter table for one packet, from a built-in chain through its jumps to a verdict. Service DNAT and
+ * REJECT rules take effect here.
  *
  * Upstream: the kernel's netfilter
- * Left out: mangle (nobody writes rules there) and raw; counters.
+ * Left out: the raw table; counters.
  */
 
 import { contains, type Ipv4 } from '../../std/ipv4.ts'
 import { printRule } from './iptables-save.ts'
 import type { Chains, ConnectionState, Match, Protocol, Range, Rule, Target } from './rule.ts'
 
-/** A packet as rules see it. */
+/** The packet fields that rules can match. */
 export interface Passing {
   readonly protocol: Protocol
   readonly source: Ipv4
@@ -22,9 +22,12 @@ export interface Passing {
 
 export interface Surroundings {
   readonly isLocal: (address: Ipv4) => boolean
-  /** Whether this rule gets its share (of 2^31) of the connections: a draw; with `always`, the same for all connections of a source. */
+  /**
+   * The `statistic` match: true with probability share / 2^31. With `always`, the result is the same for all
+   * connections from a source.
+   */
   readonly takes: (share: number, chain: string, index: number, always: boolean) => boolean
-  /** Whether this source was sent to that endpoint within so many seconds. */
+  /** The `recent` match: whether this source was sent to the endpoint within the given time. */
   readonly remembers: (endpointChain: string, source: Ipv4, seconds: number) => boolean
 }
 
@@ -32,13 +35,12 @@ export interface Decision {
   readonly verdict: 'ACCEPT' | 'DROP' | 'REJECT' | 'DNAT' | 'MASQUERADE'
   readonly target?: Target
   readonly mark: number
-  /** The rules that matched and did something, in order, as iptables-save prints them. */
+  /** The rules that matched, in order, in iptables-save format. */
   readonly rules: readonly string[]
-  /** Chains of endpoints that are to be remembered for this source. */
+  /** The endpoint chains to record for this source's session affinity. */
   readonly remembered: readonly string[]
 }
 
-/** What is gathered on the way. */
 interface Progress {
   readonly chains: Chains
   readonly around: Surroundings
@@ -46,7 +48,7 @@ interface Progress {
   readonly remembered: string[]
   passing: Passing
   decided: Target | undefined
-  /** Chains whose Service sends a source where it was sent before. */
+  /** The chains of Services with session affinity. */
   readonly sticky: Set<string>
 }
 
@@ -99,7 +101,7 @@ const LONG_CHAIN = 24
 
 const lookups = new WeakMap<readonly Rule[], Lookup>()
 
-/** Thousands of Services make one long chain of which each packet concerns a few rules: those for its destination. */
+/** Indexes a long chain by destination address, since thousands of Services share KUBE-SERVICES. */
 function lookupOf(rules: readonly Rule[]): Lookup {
   const known = lookups.get(rules)
   if (known) return known
@@ -122,7 +124,7 @@ function candidates(rules: readonly Rule[], destination: Ipv4): Iterable<number>
   return [...(byDestination.get(destination) ?? []), ...always].sort((a, b) => a - b)
 }
 
-/** Returns whether the chain decided; a mark is set and the walk goes on. */
+/** Returns whether the target ended evaluation. MARK does not. */
 function applyTarget(target: Target, progress: Progress): boolean {
   if (target.to === 'chain') return follow(target.chain, progress)
   if (target.to === 'MARK') {
@@ -146,7 +148,7 @@ function follow(chain: string, progress: Progress): boolean {
   return false
 }
 
-/** What the chain of a hook decides about a packet; what no rule decides is accepted. */
+/** Evaluates the chain of a hook. The default policy is ACCEPT. */
 export function decide(chains: Chains, hook: string, passing: Passing, around: Surroundings): Decision {
   const progress: Progress = {
     chains,

@@ -1,7 +1,4 @@
-/**
- * A packet and the places it is seen at: what a trace is made of. Everything is named the way one would name it with
- * tcpdump on the machines, and is plain data, so that pictures and lessons can be drawn from it.
- */
+/** The plain data types of a packet trace: packets, hops and outcomes, named as tcpdump names them. */
 import type { Hook, Protocol, TableName } from './rule.ts'
 
 export interface Packet {
@@ -13,11 +10,11 @@ export interface Packet {
   readonly ttl: number
   /** Of the whole IP packet, in bytes. */
   readonly length: number
-  /** In tcpdump's words: `S`, `S.`, `.R`, `echo request`, `destination unreachable code 3`. */
+  /** As tcpdump prints it: `S`, `S.`, `.R`, `echo request`, `destination unreachable code 3`. */
   readonly note: string
 }
 
-/** Who sends or receives: a pod, a machine's own processes, or the world outside the cluster. */
+/** A sender or receiver: a Pod, a host process, or a client outside the cluster. */
 export type Place =
   | { readonly of: 'pod'; readonly node: string; readonly uid: string }
   | { readonly of: 'machine'; readonly node: string }
@@ -25,7 +22,7 @@ export type Place =
 
 export const OUTSIDE: Place = { of: 'outside' }
 
-/** Between which interfaces a frame travels: `client-1/eth0`, `node-1/cni0`, `outside/br0`, `broadcast`. */
+/** The source and destination interfaces of a frame: `client-1/eth0`, `node-1/cni0`, `outside/br0`, `broadcast`. */
 export interface Frame {
   readonly source: string
   readonly destination: string
@@ -35,7 +32,7 @@ interface Seen {
   /** Undefined outside the cluster. */
   readonly node?: string
   readonly interface: string
-  /** The pod whose interface it is, or whose peer it is. */
+  /** The Pod that owns this interface or its veth peer. */
   readonly pod?: string
   readonly frame: Frame
 }
@@ -43,17 +40,17 @@ interface Seen {
 export interface InterfaceHop extends Seen {
   readonly hop: 'interface'
   readonly packet: Packet
-  /** What flannel.1 wrapped into the packet. */
+  /** The packet encapsulated by flannel.1. */
   readonly vxlan?: { readonly vni: number; readonly frame: Frame; readonly packet: Packet }
 }
 
-/** Somebody asks who has an address before the first packet to it. */
+/** An ARP request or reply. */
 export interface ArpHop extends Seen {
   readonly hop: 'arp'
   readonly says: string
 }
 
-/** The rules of one table that had a say, as iptables-save prints them; or what network policies said, in words. */
+/** The matching rules of one table in iptables-save format, or the reasons for a NetworkPolicy decision. */
 export interface RulesHop {
   readonly hop: 'rules'
   readonly node: string
@@ -73,21 +70,21 @@ export type Hop = InterfaceHop | ArpHop | RulesHop | RouteHop
 
 export type Outcome =
   | 'answered'
-  /** It arrived and nobody listens: TCP resets, UDP says port unreachable. */
+  /** The port is closed: TCP sends a reset, and UDP an ICMP port unreachable. */
   | 'closed'
-  /** A rule said REJECT. */
+  /** A REJECT rule matched. */
   | 'rejected'
-  /** A rule or a policy said DROP. */
+  /** A DROP rule matched, or a NetworkPolicy denied it. */
   | 'dropped'
-  /** Nobody has the address: its neighbours asked for it in vain. */
+  /** ARP failed because no host has the address. */
   | 'unreachable'
-  /** A link is cut or a machine is off. */
+  /** A link is partitioned or a machine is off. */
   | 'lost'
-  /** The packet came back to the asker under an address it did not ask, or was never the asker's. */
+  /** The reply came from an unexpected address or went to another host. */
   | 'misdirected'
 
 export interface Verdict {
   readonly outcome: Outcome
-  /** For a person who learns, in one sentence. */
+  /** A one-sentence explanation for the user. */
   readonly words: string
 }

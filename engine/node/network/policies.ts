@@ -1,24 +1,24 @@
 /**
- * NetworkPolicies: who may open a connection to a Pod, and to whom it may open one. A Pod that no policy selects talks to everybody; one
- * that is selected talks only as some policy allows, for they add up. Answers need no leave of their own: conntrack knows them.
+ * NetworkPolicy evaluation. A Pod that no policy selects is not isolated; a selected Pod allows only the union of its
+ * policies' rules. Replies are allowed through conntrack.
  *
  * Upstream: sigs.k8s.io/kube-network-policies (pkg/networkpolicy)
- * Left out: policies for the whole cluster (ClusterNetworkPolicy).
+ * Left out: ClusterNetworkPolicy.
  */
 import { type LabelSelector, type Labels, matchesSelector } from '../../api/selector.ts'
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod, PolicyType } from '../../api/types.generated.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import type { Packet } from './packet.ts'
 
-/** A Pod as selectors see it. */
+/** A Pod with the data needed to match selectors. */
 export interface PolicedPod {
   readonly pod: Pod
   readonly namespaceLabels: Labels | undefined
-  /** Those that select it. */
+  /** The policies that select the Pod. */
   readonly policies: readonly NetworkPolicy[]
 }
 
-/** The first packet of a connection, and which Pods of the cluster it is between. */
+/** The first packet of a connection, and the Pods at either end. */
 export interface Opening {
   readonly packet: Packet
   readonly source: PolicedPod | undefined
@@ -27,7 +27,7 @@ export interface Opening {
 
 export interface Judgement {
   readonly allowed: boolean
-  /** What had a say, in the order in which it was asked. */
+  /** The reasons for the decision, in evaluation order. */
   readonly reasons: readonly string[]
 }
 
@@ -36,7 +36,7 @@ export const selects = ({ spec }: NetworkPolicy, { metadata }: Pod): boolean =>
 
 const isIn = (address: string, range: string): boolean => contains(parseCidr(range), parseIpv4(address) ?? 0)
 
-/** Without a selector of namespaces it speaks of Pods next door to the policy; with both, both must match. */
+/** Without a namespaceSelector, only Pods in the policy's namespace match. With both selectors, both must match. */
 function isPeer({ podSelector, namespaceSelector }: NetworkPolicyPeer, policy: NetworkPolicy, other: PolicedPod) {
   const { labels, namespace } = other.pod.metadata
   const matches = (selector: LabelSelector | undefined, found: Labels | undefined) =>
@@ -47,14 +47,14 @@ function isPeer({ podSelector, namespaceSelector }: NetworkPolicyPeer, policy: N
     : namespace === policy.metadata.namespace
 }
 
-/** Whether an item of `from` or `to` means who is at the other end. */
+/** Whether a `from` or `to` entry matches the other end. */
 function isMeant(peer: NetworkPolicyPeer, policy: NetworkPolicy, address: string, other: PolicedPod | undefined) {
   const { ipBlock } = peer
   if (!ipBlock) return other !== undefined && isPeer(peer, policy, other)
   return isIn(address, ipBlock.cidr) && !ipBlock.except?.some((range) => isIn(address, range))
 }
 
-/** A name stands for the ports that the Pod which is asked calls so. */
+/** A named port refers to a container port of the target Pod. */
 function isPort({ protocol, port, endPort }: NetworkPolicyPort, { packet, target }: Opening): boolean {
   const { destinationPort: asked } = packet
   if ((protocol ?? 'TCP').toLowerCase() !== packet.protocol) return false
@@ -68,7 +68,7 @@ function isPort({ protocol, port, endPort }: NetworkPolicyPort, { packet, target
 
 interface Direction {
   readonly type: PolicyType
-  /** Of the policy's spec. */
+  /** The field of the policy's spec. */
   readonly rules: 'ingress' | 'egress'
   readonly way: 'into' | 'out of'
 }
@@ -79,7 +79,7 @@ const EGRESS: Direction = { type: 'Egress', rules: 'egress', way: 'out of' }
 const peersOf = (rule: { readonly from?: readonly NetworkPolicyPeer[]; readonly to?: readonly NetworkPolicyPeer[] }) =>
   rule.from ?? rule.to ?? []
 
-/** The place of the first rule that allows it. */
+/** The index of the first rule that allows the connection, or -1. */
 function allowingRule(policy: NetworkPolicy, { rules }: Direction, opening: Opening): number {
   const { packet, source, target } = opening
   const [address, other] = rules === 'ingress' ? [packet.source, source] : [packet.destination, target]
@@ -94,7 +94,7 @@ function allowingRule(policy: NetworkPolicy, { rules }: Direction, opening: Open
 
 const nameOf = ({ metadata }: Pod | NetworkPolicy): string => `${metadata.namespace}/${metadata.name}`
 
-/** What one Pod's policies say of one direction; undefined when it is not isolated in it. */
+/** Evaluates one direction for one Pod. Returns undefined if the Pod is not isolated in that direction. */
 function judgeDirection(direction: Direction, of: PolicedPod | undefined, opening: Opening): Judgement | undefined {
   const policies = of?.policies.filter(({ spec }) => spec.policyTypes?.includes(direction.type)) ?? []
   if (!of || policies.length === 0) return undefined
@@ -108,7 +108,7 @@ function judgeDirection(direction: Direction, of: PolicedPod | undefined, openin
   return { allowed: false, reasons: [`${where}: no rule of ${asked} allows it`] }
 }
 
-/** First whether the one who asks may ask, then whether the other may be asked. */
+/** Checks the source's egress rules, then the target's ingress rules. */
 export function judge(opening: Opening): Judgement {
   const out = judgeDirection(EGRESS, opening.source, opening)
   if (out && !out.allowed) return out

@@ -1,6 +1,6 @@
 /**
- * What the agent for NetworkPolicies writes into the kernel: the first packet of a connection from or to a Pod that a policy selects is
- * put into a queue, where the agent takes it and decides. The policies themselves are not in it.
+ * The nftables table of the NetworkPolicy agent. It queues the first packet of each connection of a selected Pod to
+ * user space, where the policies are evaluated.
  *
  * Upstream: sigs.k8s.io/kube-network-policies (pkg/dataplane), nft 1.1
  */

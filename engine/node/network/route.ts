@@ -1,8 +1,8 @@
 /**
- * Where a machine sends a packet: to itself, over the bridge to one of its pods, through flannel.1 to another
- * machine's pods, or over eth0. The text is that of `ip route`, where it can be read off.
+ * Route lookup on a machine: loopback, the bridge for local Pods, flannel.1 for remote Pods, or eth0. Routes are
+ * formatted as in `ip route`.
  *
- * Upstream: the kernel's routing tables main and local, as Flannel and the bridge plugin fill them.
+ * Upstream: the kernel's main and local routing tables, as filled by Flannel and the bridge plugin
  */
 
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
@@ -11,15 +11,15 @@ import type { MachineNetwork } from './machine-network.ts'
 
 export interface Route {
   readonly device: 'lo' | 'cni0' | 'flannel.1' | 'eth0'
-  /** The address packets get that the machine itself sends this way, and that masquerading gives. */
+  /** The source address for locally generated and masqueraded packets. */
   readonly source: string
-  /** Whom to ask for on the link: the destination itself, or the gateway. */
+  /** The next hop: the destination itself or a gateway. */
   readonly nextHop: string
   readonly text: string
   readonly lease?: FlannelLease
 }
 
-/** Addresses that are the machine itself. */
+/** Whether the address belongs to the machine. */
 export function isLocalAddress(network: MachineNetwork, address: string): boolean {
   const { podCidr } = network
   if (address === network.address || address.startsWith('127.')) return true

@@ -1,10 +1,9 @@
 /**
- * The rules a machine's kernel applies to packets: tables hold chains, chains hold rules, a rule matches and then does
- * something. kube-proxy, the kubelet and Flannel each write some of them; `netfilter.ts` follows them for one packet
- * and `iptables-save.ts` and `iptables-list.ts` print them.
+ * The data model of iptables: tables, chains, rules, matches and targets. `netfilter.ts` evaluates rules, and
+ * `iptables-save.ts` and `iptables-list.ts` print them.
  *
- * Upstream: iptables of the kernel and of netfilter.org, as far as Kubernetes uses it.
- * Left out: matches and targets that no component of the cluster writes.
+ * Upstream: iptables, as far as Kubernetes uses it
+ * Left out: matches and targets that no cluster component writes.
  */
 import type { Cidr } from '../../std/ipv4.ts'
 
@@ -14,7 +13,7 @@ export type TableName = 'mangle' | 'nat' | 'filter'
 
 export type Hook = 'PREROUTING' | 'INPUT' | 'FORWARD' | 'OUTPUT' | 'POSTROUTING'
 
-/** Conntrack's word for where a packet stands in its conversation. */
+/** A conntrack state, as matched by `--ctstate`. */
 export type ConnectionState = 'NEW' | 'ESTABLISHED' | 'RELATED' | 'INVALID' | 'DNAT'
 
 export type Match =
@@ -23,7 +22,7 @@ export type Match =
   | { readonly match: 'addrtype'; readonly side: 'src' | 'dst'; readonly type: 'LOCAL' }
   | { readonly match: 'mark'; readonly mark: number; readonly not?: true }
   | { readonly match: 'conntrack'; readonly states: readonly ConnectionState[]; readonly not?: true }
-  /** Of 2^31 packets, how many it lets through: the kernel keeps probabilities that way, and prints what it keeps. */
+  /** The match probability as a fraction of 2^31, which is how the kernel stores and prints it. */
   | { readonly match: 'statistic'; readonly share: number }
   | { readonly match: 'recent'; readonly remember: string }
   | { readonly match: 'recent'; readonly remembered: string; readonly seconds: number }
@@ -45,9 +44,9 @@ export interface Rule {
   readonly destination?: Range
   readonly protocol?: Protocol
   readonly matches: readonly Match[]
-  /** Without one the rule only counts. */
+  /** A rule without a target only counts packets. */
   readonly target?: Target
-  /** How it is printed, when it is not one of iptables, or one that the parts above cannot say: `-m set …`. */
+  /** Overrides the printed form, for nftables rules and unsupported matches such as `-m set`. */
   readonly text?: string
 }
 
@@ -55,7 +54,7 @@ export type Chains = Readonly<Record<string, readonly Rule[]>>
 
 export type Tables = Readonly<Record<TableName, Chains>>
 
-/** The chains of each table that the kernel itself enters, in the order it prints them. */
+/** The built-in chains of each table, in output order. */
 export const HOOKS: Readonly<Record<TableName, readonly Hook[]>> = {
   mangle: ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'],
   nat: ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'],
@@ -68,5 +67,5 @@ export const comment = (text: string): Match => ({ match: 'comment', comment: te
 
 export const jump = (chain: string): Target => ({ to: 'chain', chain })
 
-/** The bit that says: give this packet the machine's own address on its way out. */
+/** The mark bit that requests masquerading. */
 export const MASQUERADE_MARK = 0x4000

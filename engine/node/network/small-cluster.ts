@@ -1,7 +1,4 @@
-/**
- * A cluster of two machines with a client, a web pod and Services, for tests of the network and for anyone who wants
- * to try a trace: the smallest one in which a packet has to travel.
- */
+/** A test fixture: two machines with a client Pod, web Pods and Services. */
 import { drawing } from '../../std/draw.ts'
 import { emptySorted } from '../../std/sorted.ts'
 import { iptablesRules } from '../proxy/iptables.ts'
@@ -36,7 +33,7 @@ export const smallService = (name: string, spec: Service['spec']): Service => ({
   spec,
 })
 
-/** A slice with ready endpoints, each on the machine whose range holds it. */
+/** An EndpointSlice of ready endpoints, each on the node whose Pod CIDR contains it. */
 export const smallSlice = (service: string, port: number, addresses: readonly string[]): EndpointSlice => ({
   apiVersion: 'discovery.k8s.io/v1',
   kind: 'EndpointSlice',

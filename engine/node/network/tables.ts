@@ -1,7 +1,4 @@
-/**
- * All rules of one machine: those of kube-proxy, the kubelet and Flannel in one set of tables, as the kernel holds
- * them. Who wrote which is told by the chains' names.
- */
+/** Merges the iptables rules of kube-proxy, the kubelet, Flannel and portmap into one machine's tables. */
 
 import { parseCidr } from '../../std/ipv4.ts'
 import { flannelRules } from './flannel.ts'
@@ -13,7 +10,7 @@ const LOOPBACK = parseCidr('127.0.0.0/8')
 
 const TO_FIREWALL: readonly Rule[] = [{ matches: [], target: { to: 'chain', chain: 'KUBE-FIREWALL' } }]
 
-/** Strangers may not reach what listens on 127.0.0.1 only, although route_localnet is on for node ports. */
+/** Blocks remote access to 127.0.0.0/8, which route_localnet would otherwise allow for NodePorts. */
 const BLOCK_MARTIANS: Rule = {
   source: { cidr: LOOPBACK, not: true },
   destination: { cidr: LOOPBACK },
@@ -24,7 +21,7 @@ const BLOCK_MARTIANS: Rule = {
   target: { to: 'DROP' },
 }
 
-/** What the kubelet writes. Upstream: pkg/kubelet/kubelet_network_linux.go */
+/** The kubelet's rules. Upstream: pkg/kubelet/kubelet_network_linux.go */
 const KUBELET: Tables = {
   mangle: { 'KUBE-IPTABLES-HINT': [], 'KUBE-KUBELET-CANARY': [] },
   nat: { 'KUBE-KUBELET-CANARY': [] },
@@ -47,8 +44,8 @@ const joinedTables = (parts: readonly Tables[]): Tables => ({
 })
 
 /**
- * The tables of a machine, given what its kube-proxy wrote: `NO_TABLES`, if it never ran. The kubelet's and Flannel's
- * part depends on nothing but the machine's range.
+ * A machine's tables, given kube-proxy's (`NO_TABLES` if it never ran). The kubelet's and Flannel's rules depend only
+ * on the CIDRs.
  */
 export function machineTables(network: MachineNetwork, proxy: Tables): Tables {
   const key = `${network.clusterCidr} ${network.overlay ? network.podCidr : ''}`

@@ -1,8 +1,8 @@
 /**
- * Where a packet goes is a question, not an event. `trace` follows a request and its answer through the machines;
- * `connect` asks what a client would see. curl, probes, lessons and pictures all ask here.
+ * Packet tracing, as a pure query. `trace` follows a request and its reply through the machines, and `connect` reports
+ * what a client would see.
  *
- * Left out: what is said once the connection stands (images answer that), retransmissions, bandwidth.
+ * Left out: application data (the simulated images handle it), retransmissions, bandwidth.
  */
 
 import type { Conversation } from './conntrack.ts'
@@ -15,27 +15,27 @@ import { fromMachine, fromOutside, fromPod, sourceFor } from './walk.ts'
 
 export interface Question {
   readonly from: Place
-  /** The address of the world outside, when that is who asks. */
+  /** The source address of an external client. */
   readonly fromAddress?: string
   readonly protocol: Protocol
   readonly address: string
-  /** None for icmp. */
+  /** Absent for ICMP. */
   readonly port?: number
-  /** Which connection of this client it is: another one may be sent to another endpoint. */
+  /** Distinguishes connections from the same client, which may reach different endpoints. */
   readonly attempt?: string | number
 }
 
 export interface Trace {
-  /** The request's way and then the answer's. */
+  /** The hops of the request, then those of the reply. */
   readonly hops: readonly Hop[]
-  /** Where in `hops` the answer begins. */
+  /** The index in `hops` at which the reply starts. */
   readonly turn: number
   readonly verdict: Verdict
-  /** Who got the request, and as what it arrived. */
+  /** The receiver, and the request as it arrived. */
   readonly reached?: { readonly place: Place; readonly packet: Packet }
-  /** What each machine's conntrack holds after the request and its answer; what an error message adds is not in it. */
+  /** Each machine's conntrack entries after the exchange, excluding those of ICMP errors. */
   readonly conntrack: Readonly<Record<string, readonly Conversation[]>>
-  /** Session affinity to be kept: this machine sent this source to that endpoint now. */
+  /** New session affinity entries for the caller to store. */
   readonly remembered: readonly { readonly node: string; readonly endpointChain: string; readonly source: string }[]
 }
 
@@ -96,7 +96,7 @@ const samePlace = (a: Place, b: Place): boolean =>
   (a.of === 'outside' || b.of === 'outside' || a.node === b.node) &&
   (a.of !== 'pod' || b.of !== 'pod' || a.uid === b.uid)
 
-/** An answer counts only if it comes from where was asked, to the port that asks. */
+/** A reply is accepted only if its tuple is the reverse of the request's. */
 const isAnswerTo = (request: Packet, answer: Packet): boolean =>
   answer.source === request.destination &&
   answer.sourcePort === request.destinationPort &&
@@ -125,7 +125,7 @@ function judge(walk: Walk, from: Place, request: Packet, reached: Place, isOpen:
   }
 }
 
-/** A machine says that a packet cannot get on: that, too, is a packet. */
+/** Sends an ICMP error back to the source. */
 function sayBack(walk: Walk, { node, about, note }: NonNullable<Stopped['said']>): void {
   const network = walk.machines.network(node)
   if (!network || about.source === undefined) return
@@ -148,7 +148,7 @@ function finish(walk: Walk, verdict: Verdict, turn: number, reached?: Trace['rea
   return { hops, turn, verdict, ...(reached ? { reached } : {}), conntrack, remembered }
 }
 
-/** A conversation that a reset ends before it began is dropped from conntrack. */
+/** Removes the conntrack entries of a TCP connection that was reset during the handshake. */
 function dropReset(walk: Walk, request: Packet, isOpen: boolean): void {
   if (isOpen || request.protocol !== 'tcp') return
   for (const [node, list] of walk.conversations)
@@ -178,7 +178,7 @@ export function trace(machines: Machines, question: Question): Trace {
   return finish(walk, verdict, turn, there)
 }
 
-/** What the client's system call says; undefined when it got a connection. */
+/** The error from the client's system call, or undefined on success. */
 const ERRORS: Readonly<Record<Outcome, string | undefined>> = {
   answered: undefined,
   closed: 'Connection refused',
@@ -189,16 +189,16 @@ const ERRORS: Readonly<Record<Outcome, string | undefined>> = {
   unreachable: 'No route to host',
 }
 
-/** How long the neighbours are asked for an address before a machine gives up. */
+/** How long ARP is retried before failing. */
 export const UNREACHABLE_AFTER_MILLIS = 3000
 
 export interface Connection extends Trace {
   readonly answeredBy?: Place
-  /** The address and port the connection arrived at, and from which address it seemed to come. */
+  /** The destination after DNAT. `sourceSeen` is the source after SNAT. */
   readonly arrivedAt?: { readonly address: string; readonly port: number }
   readonly sourceSeen?: string
   readonly error?: string
-  /** A client that waits less long than this sees a timeout instead of the error. */
+  /** A client with a shorter timeout sees a timeout instead of the error. */
   readonly errorAfterMillis: number
 }
 

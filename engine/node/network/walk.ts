@@ -1,9 +1,9 @@
 /**
- * One packet's way: out of a pod through its veth into the bridge, through the rules, over a route to the other
- * machine inside a VXLAN packet, and there the same backwards. Every interface and rule it meets is written down.
+ * Packet forwarding: from a Pod through its veth and the bridge, through netfilter and routing, and over VXLAN to
+ * another machine. Every interface and matching rule is recorded as a hop.
  *
  * Upstream: the kernel's bridge (with br_netfilter), IP forwarding and VXLAN
- * Left out: fragments and MTU, path filtering (rp_filter is off), multicast.
+ * Left out: fragmentation and MTU, reverse path filtering (rp_filter is off), multicast.
  */
 import { draw } from '../../std/draw.ts'
 import { macOf } from '../../std/hardware.ts'
@@ -42,7 +42,7 @@ const EPHEMERAL_COUNT = 28232
 const nobodyHas = (address: string, where: string): string =>
   `no host on ${where} has the address ${address}: ARP gets no reply and times out after three seconds`
 
-/** Behind an interface that is down nobody hears the question for an address. */
+/** Finds the Pod that answers ARP for an address. One whose link is down does not. */
 function answering(network: MachineNetwork, address: string): PodLink | undefined {
   const link = podAt(network, address)
   return link?.isDown ? undefined : link
@@ -50,7 +50,7 @@ function answering(network: MachineNetwork, address: string): PodLink | undefine
 
 // --- the bridge ----------------------------------------------------------------------------------------------------
 
-/** From one port of the bridge to another: the packet is not routed, so its TTL stays. */
+/** Forwards between two bridge ports. The packet is not routed, so its TTL is unchanged. */
 function bridgeTo(walk: Walk, flight: Flight, from: PodLink, target: PodLink): Arrival {
   const { node, network } = flight
   const stopped = screen(walk, flight, 'FORWARD') ?? policed(walk, flight, 'POSTROUTING')
@@ -64,13 +64,13 @@ function bridgeTo(walk: Walk, flight: Flight, from: PodLink, target: PodLink): A
   return arrivedAt({ of: 'pod', node, uid: target.uid }, flight.packet)
 }
 
-/** The bridge was asked for itself, but the rules turned the packet to one of its own ports. */
+/** Handles a packet addressed to the bridge that DNAT redirected to one of its ports. */
 function turnBack(walk: Walk, flight: Flight, from: PodLink, target: PodLink): Arrival {
   const { node } = flight
   const known = walk.resolved.has(`${node} ${target.address}`)
   bridgeAsks(walk, flight, target.address, target)
   const asked = !known && walk.resolved.has(`${node} ${target.address}`)
-  // The packet that waited for the answer is sent by cni0 itself, and then goes its way over the bridge.
+  // A packet that waited for ARP is sent by cni0 itself before it crosses the bridge.
   if (asked) seeAtBridge(walk, node, { source: `${node}/cni0`, destination: podFrame(target) }, flight.packet)
   return bridgeTo(walk, flight, from, target)
 }
@@ -85,7 +85,7 @@ function fromBridgePort(walk: Walk, node: string, from: PodLink, packet: Packet,
   return onward(walk, flight)
 }
 
-/** A pod sends. */
+/** Sends a packet from a Pod. */
 export function fromPod(walk: Walk, node: string, link: PodLink, packet: Packet): Arrival {
   const network = walk.machines.network(node)
   if (!network?.podCidr) return machineOff(node)
@@ -105,7 +105,7 @@ export function fromPod(walk: Walk, node: string, link: PodLink, packet: Packet)
 
 // --- routing -------------------------------------------------------------------------------------------------------
 
-/** Up to the machine's own processes. */
+/** Delivers a packet to a host process. */
 function deliverHere(walk: Walk, flight: Flight): Arrival {
   const stopped = screen(walk, flight, 'INPUT') ?? policed(walk, flight, 'INPUT')
   if (stopped) return stopped
@@ -114,7 +114,7 @@ function deliverHere(walk: Walk, flight: Flight): Arrival {
   return arrivedAt({ of: 'machine', node }, packet)
 }
 
-/** After the first rules a machine decides: for me, or to be passed on. */
+/** The routing decision after PREROUTING: deliver locally or forward. */
 function onward(walk: Walk, flight: Flight): Arrival {
   const route = routeTo(flight.network, flight.packet.destination)
   if (route.device === 'lo') return deliverHere(walk, flight)
@@ -126,7 +126,7 @@ function onward(walk: Walk, flight: Flight): Arrival {
   return transmit(walk, flight, route)
 }
 
-/** A process of the machine itself sends. */
+/** Sends a packet from a host process. */
 export function fromMachine(walk: Walk, node: string, packet: Packet): Arrival {
   const flight = enter(walk, node, packet, 'OUTPUT')
   if ('arrived' in flight) return flight
@@ -138,7 +138,7 @@ export function fromMachine(walk: Walk, node: string, packet: Packet): Arrival {
   return transmit(walk, flight, route)
 }
 
-/** The address a process of the machine sends from, when it asks for this one. */
+/** The source address that the host uses for a destination. */
 export const sourceFor = (network: MachineNetwork, destination: string): string => routeTo(network, destination).source
 
 function transmit(walk: Walk, flight: Flight, route: Route): Arrival {
@@ -154,7 +154,7 @@ function overLoopback(walk: Walk, { node, packet }: Flight): Arrival {
   return 'arrived' in flight ? flight : deliverHere(walk, flight)
 }
 
-/** A machine says that nobody answers for an address. */
+/** Fails with an ICMP host unreachable error. */
 function nobody(flight: Flight, address: string, where: string): Arrival {
   const said = { node: flight.node, about: flight.packet, note: HOST_UNREACHABLE }
   return { ...failed('unreachable', nobodyHas(address, where)), said }
@@ -177,7 +177,7 @@ const isCut = ({ machines }: Walk, from: string, to: string): boolean => machine
 const wireCut = (from: string, to: string): Stopped =>
   failed('lost', `the link between ${from} and ${to} is cut: the packet is dropped silently`)
 
-/** The same conversation takes the same source port, so that it stays on one path; others may take another. */
+/** The outer UDP source port is a hash of the inner flow, which keeps each connection on one path. */
 const outerPort = ({ source, sourcePort, destination, destinationPort }: Packet): number =>
   EPHEMERAL_FIRST + Math.floor(draw(0, 'vxlan', source, sourcePort, destination, destinationPort) * EPHEMERAL_COUNT)
 
@@ -192,7 +192,7 @@ const wrapped = (inner: Packet, from: string, to: string): Packet => ({
   note: '',
 })
 
-/** The outer packet is tracked like any other, on both machines. */
+/** Adds a conntrack entry for the outer VXLAN packet. */
 function trackOuter(walk: Walk, node: string, outer: Packet): void {
   const list = conversationsOf(walk, node)
   if (!findConversation(list, outer)) list.push(begin(outer))
@@ -244,13 +244,13 @@ function overWire(walk: Walk, flight: Flight, { nextHop }: Route): Arrival {
   return intoMachine(walk, peer, packet)
 }
 
-/** Next door an address is asked for in vain; any other is looked for in the world outside, where it means nothing. */
+/** An unassigned address on the node network is unreachable; any other has no route from outside. */
 const nobodyOutside = (address: string): Stopped =>
   contains(parseCidr(WIRE.cidr), parseIpv4(address) ?? 0)
     ? failed('unreachable', nobodyHas(address, "the machines' network"))
     : failed('lost', `${address} is not routable from outside the cluster`)
 
-/** Somebody outside the cluster sends. */
+/** Sends a packet from outside the cluster. */
 export function fromOutside(walk: Walk, packet: Packet): Arrival {
   const { machines } = walk
   const node = machines.nodeOf(packet.destination) ?? machines.outsideRoute?.(packet)

@@ -1,10 +1,9 @@
 /**
- * `podman save` and `podman load`: images as one file, in the shape that Docker gives it or in that of the Open Container Initiative. So an
- * image gets to where no registry is.
+ * The docker-archive and oci-archive formats of `podman save` and `podman load`.
  *
  * Upstream: github.com/containers/image (docker/archive, oci/archive)
- * Left out: folders instead of files, several images in one. What is in the layers is written down in words of our own, beside the image's configuration, so an archive
- * weighs less than the image.
+ * Left out: directory formats, multi-image archives, real layer contents. Files are stored in a kubefold field of the
+ * image configuration, so an archive is smaller than its image.
  */
 
 import type { FileNode } from '../../images/file-tree.ts'
@@ -15,14 +14,14 @@ import { configurationOf } from './inspect.ts'
 import { idOf, type OwnImage } from './own-image.ts'
 import { blobsOf } from './registries.ts'
 
-/** As podman lists them. */
+/** In the order in which podman lists them. */
 export const FORMATS: readonly string[] = ['oci-dir', 'oci-archive', 'docker-dir', 'docker-archive']
 
 interface Written extends Omit<OwnImage, 'names'> {
   readonly files?: [string, FileNode][]
 }
 
-/** What it takes to have the image again. */
+/** Serializes the image configuration, with everything needed to restore the image. */
 function writtenDown({ content, parent: _, deed: __, ...image }: OwnImage): string {
   const { tree, ...others } = content
   const files = tree && sortedEntries(tree)
@@ -87,7 +86,7 @@ function ociMembers(image: OwnImage): Readonly<Record<string, string>> {
 
 const REFERENCE = 'org.opencontainers.image.ref.name'
 
-/** With the names that it is to have where it is read again. */
+/** Builds an archive that includes the image's names. */
 export const archiveOf = (format: string, image: OwnImage): string =>
   archive(format === 'oci-archive' ? ociMembers(image) : dockerMembers(image))
 
@@ -103,7 +102,7 @@ function readArchive(text: string): OwnImage | undefined {
   return readAgain(blob(blob(oci.digest).config.digest), name ? [name] : [])
 }
 
-/** The image in an archive, with the names that it brings along; undefined when there is none, or something of it is damaged. */
+/** Reads an archive. Returns undefined if it is corrupt or holds no image. */
 export function imageIn(text: string): OwnImage | undefined {
   try {
     return readArchive(text)

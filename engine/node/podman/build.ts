@@ -1,10 +1,10 @@
 /**
- * `podman build`: one step of the Dockerfile after another, each on the image that the last one left. A step that was done before on the same
- * parent is not done again; so it matters which lines come first.
+ * `podman build`. Each Dockerfile instruction produces an image from the previous one, and is cached by its parent and
+ * its inputs.
  *
- * Upstream: github.com/containers/buildah (texts of 1.43)
- * Left out: building for other platforms, secrets, steps at the same time; a USER that nobody knows is refused at once, and not by whoever runs
- * the image.
+ * Upstream: github.com/containers/buildah (messages of 1.43)
+ * Left out: cross-platform builds, secrets, parallel stages. An unknown USER fails at build time rather than at run
+ * time.
  */
 
 import {
@@ -29,7 +29,7 @@ import { runInside } from './inside.ts'
 import { filesOf, findOwn, idOf, layerSize, named, type OwnImage, ownName, shortId, textOfFiles } from './own-image.ts'
 import { type Fetching, fetchOwn } from './registries.ts'
 
-/** What is said, and how long after what was said before. */
+/** A piece of output, and its delay after the previous one. */
 export interface Said {
   readonly text: string
   readonly after?: Millis
@@ -38,7 +38,7 @@ export interface Said {
 
 export interface Wish {
   readonly dockerfile: string
-  /** Where the files are that can be copied. */
+  /** The build context directory. */
   readonly context: string
   readonly names: readonly string[]
   readonly values: ReadonlyMap<string, string>
@@ -60,11 +60,11 @@ interface Work {
   now: Millis
   images: readonly OwnImage[]
   readonly said: Said[]
-  /** What each stage came to, by its name. */
+  /** The result of each stage, by name. */
   readonly built: Map<string, OwnImage>
 }
 
-/** Thrown inside this file only: a build ends at the first thing that goes wrong. */
+/** Aborts the build. It is thrown and caught only within this file. */
 interface Stopped {
   readonly why: string
   readonly code: number
@@ -79,9 +79,9 @@ function say(work: Work, text: string, after: Millis = 0, isError?: true): void 
   work.said.push({ text, ...(after > 0 && { after }), ...(isError && { isError }) })
 }
 
-/** What a step does to an image, worked out before it is done. */
+/** The planned effect of an instruction, computed before the cache lookup. */
 interface Change {
-  /** What tells it from others, besides the text: the files that are copied, the values of arguments. */
+  /** Additional cache key input: the copied files or argument values. */
   readonly depends?: string
   readonly by: string
   readonly make: () => { readonly content: ImageContent; readonly sizeBytes?: number }
@@ -91,7 +91,7 @@ type Making = (work: Work, image: OwnImage, step: Step, scope: Scope) => Change
 
 interface Scope {
   readonly variables: Map<string, string>
-  /** Names of its arguments. */
+  /** The names of the stage's build arguments. */
   readonly given: string[]
 }
 
@@ -107,7 +107,7 @@ const setting =
     return only(`${keyword} ${text}`, () => ({ ...image.content, [field]: read(text, image) }))
   }
 
-/** A command is a list, or a line for the shell. */
+/** Parses the exec form or the shell form of a command. */
 const commandIn = (text: string): readonly string[] => listOf(text) ?? ['/bin/sh', '-c', text]
 
 const withDirectory = (files: Files, path: string): Files =>
@@ -164,7 +164,9 @@ const run: Making = (work, image, { rest }, { variables, given }) => {
   }
 }
 
-/** Fetches what others wrote, or makes programs: what comes of it is not known, so any name may stand for something that runs. */
+/**
+ * Matches package managers and compilers. Their output is unknown, so the image then accepts any command as a stand-in.
+ */
 const MAKES =
   /\b(?:npm|npx|yarn|pnpm|pip3?|poetry|uv|go|mvnw?|gradlew?|bundle|gem|composer|cargo|dotnet|make|gcc|javac) +\w/
 
@@ -175,12 +177,12 @@ function sourceFiles(work: Work, from: string | undefined): { readonly files: Fi
   return { files: filesOf(image), image }
 }
 
-/** Names under which pages and libraries are left, and no program. */
+/** Directory names that typically hold static pages or libraries rather than an executable. */
 const FOLDER = /^(?:\.next|_site|browser|build|dist|html|node_modules|out|public|site-packages|static|venv|vendor|www)$/
 
 const PAGE = '<h1>kubefold does not model what makes these pages</h1>\n'
 
-/** With what a stage would have made there. */
+/** Adds a placeholder for a build artifact. */
 function withMade(files: Files, source: string): Files {
   const path = normalPath(source.replaceAll('*', 'app'))
   const isFolder = source.endsWith('/') || FOLDER.test(baseName(path))
@@ -188,7 +190,7 @@ function withMade(files: Files, source: string): Files {
   return setSorted(withDirectory(files, parentOf(made)), made, textFile(isFolder ? PAGE : '', 0o755))
 }
 
-/** What is missing of a stage in which something was made is taken for that. */
+/** Copies from a stage, inventing placeholders for missing files if the stage ran a build tool. */
 function copiedFrom(before: Files, files: Files, order: Order, image: OwnImage | undefined) {
   const made: string[] = []
   let from = files
@@ -257,10 +259,10 @@ const argument: Making = (work, image, { rest }, { variables, given }) => {
   return { ...only(`ARG ${name}`, () => image.content), depends: variables.get(name)! }
 }
 
-/** Told to nobody who runs the image here: it changes only its history. */
+/** An instruction that affects only the image history. */
 const remark: Making = (_work, image, { keyword, rest }) => only(`${keyword} ${rest}`, () => image.content)
 
-/** For Docker's own format of images, and a cluster would not look at it either. */
+/** A Docker-format instruction, which OCI images ignore with a warning. */
 const ignored: Making = (work, image, step, scope) => {
   const { keyword, rest } = step
   const what =
@@ -277,7 +279,7 @@ const MAKINGS: Readonly<Record<string, Making>> = {
   COPY: copy,
   ENTRYPOINT: (work, image, step, scope) => {
     const made = setting('entrypoint', commandIn)(work, image, step, scope)
-    // What was to be run by the parent is no argument of the new program.
+    // A new ENTRYPOINT resets the inherited CMD.
     const { handsOver: _, ...content } = made.make().content
     return { ...made, make: () => ({ content: { ...content, command: [] } }) }
   },
@@ -313,7 +315,7 @@ function baseOf(work: Work, { base }: Stage): OwnImage {
   return image
 }
 
-/** What it is to be remembered by. */
+/** The cache key of an instruction. */
 const deedOf = ({ flags, keyword, rest }: Step, depends = ''): string =>
   idOf(keyword, JSON.stringify(flags), rest, depends)
 
@@ -365,7 +367,7 @@ function buildStage(work: Work, stage: Stage, prefix: string, isLast: boolean): 
   work.built.set(stage.name, image)
 }
 
-/** Stages that the last one does without are left out. */
+/** The stages that the target depends on. Others are skipped. */
 function needed(stages: readonly Stage[], last: Stage): ReadonlySet<Stage> {
   const found = new Set([last])
   for (const stage of found)

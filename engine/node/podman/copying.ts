@@ -1,7 +1,7 @@
 /**
- * COPY and ADD: files from the directory in which the build was begun, or from another stage, into the image.
+ * COPY and ADD: copies files from the build context or another stage into the image.
  *
- * Left out: addresses and archives in ADD.
+ * Left out: URLs and archives in ADD.
  */
 
 import {
@@ -20,7 +20,7 @@ import { isRegular, matchesPattern } from '../../shell/pattern.ts'
 import { getSorted, setSorted, sortedEntries, sortedFrom } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
-/** A directory of the learner's computer as files, with the paths below it. */
+/** Reads a directory on the user's computer recursively, with relative paths. */
 export function filesBelow(files: ShellFiles, root: string, below = ''): Files {
   const names = files.list(`${root}${below}`)
   if (isFileFailure(names)) return noFiles
@@ -45,7 +45,7 @@ interface Rule {
   readonly isIgnored: boolean
 }
 
-/** A line of `.dockerignore`: `*` stays in a directory, `**` does not, and `!` takes something back. */
+/** Parses a `.dockerignore` line: `*` stays within a directory, `**` crosses directories, and `!` negates. */
 function ruleOf(line: string): Rule {
   const source = line
     .replace(/^!/, '')
@@ -58,7 +58,7 @@ function ruleOf(line: string): Rule {
 
 const WILD: Readonly<Record<string, string>> = { '**/': '(.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' }
 
-/** What is not to be copied is taken for not there; the last line that speaks of a file decides. */
+/** Removes ignored files. The last matching rule wins. */
 export function withoutIgnored(files: Files): Files {
   const text = getSorted(files, '/.containerignore')?.text ?? getSorted(files, '/.dockerignore')?.text ?? ''
   const lines = text.split('\n').map((line) => line.trim())
@@ -76,7 +76,7 @@ export interface Order {
   readonly now: Millis
 }
 
-/** What a source means: a path, or several by a pattern. Of a directory, what is in it is copied. */
+/** Expands a source, which is a path or a glob. */
 function meant(from: Files, source: string): readonly string[] {
   const path = normalPath(source)
   if (path === '' || getSorted(from, path)) return [path]
@@ -87,7 +87,7 @@ function meant(from: Files, source: string): readonly string[] {
 
 const isWithin = (path: string, root: string): boolean => path.startsWith(`${root}/`)
 
-/** A text is the source that is not there. `copied`: what was copied from where, for programs that go with their files. */
+/** Copies files, or returns the first missing source. `moved` maps source to target paths, for tracking executables. */
 export function copied(
   into: Files,
   from: Files,

@@ -1,23 +1,23 @@
 /**
- * A Dockerfile, read: stages that each begin with FROM, and the steps in them.
+ * Parses a Dockerfile into stages and instructions.
  *
- * Upstream: github.com/containers/buildah, github.com/openshift/imagebuilder (texts of 1.43)
- * Left out: heredocs, mounts of RUN.
+ * Upstream: github.com/containers/buildah, github.com/openshift/imagebuilder (messages of 1.43)
+ * Left out: heredocs, RUN mounts.
  */
 
 export interface Step {
-  /** In capitals: `COPY`. */
+  /** In upper case, such as `COPY`. */
   readonly keyword: string
   /** `--from=build` → `{ from: 'build' }` */
   readonly flags: Readonly<Record<string, string>>
-  /** What follows keyword and flags, as it stands there. */
+  /** The raw text after the keyword and flags. */
   readonly rest: string
-  /** As it is told while it is done. */
+  /** The text shown in build output. */
   readonly text: string
 }
 
 export interface Stage {
-  /** What is built on: the name of an image, or of a stage before. */
+  /** The base image or an earlier stage. */
   readonly base: string
   readonly name: string
   readonly steps: readonly Step[]
@@ -34,13 +34,13 @@ export const expanded = (text: string, variables: Variables): string =>
     return sign === '-' ? value || other : value
   })
 
-/** Words, with quotes taken away; what stands in quotes is one word. */
+/** Splits text into words, honoring and removing quotes. */
 export const wordsOf = (text: string): readonly string[] =>
   [...text.matchAll(/(?:"(?:\\.|[^"])*"|'[^']*'|[^\s"'])+/g)].map(([word]) =>
     word.replace(/"((?:\\.|[^"])*)"|'([^']*)'/g, (_, double, single) => double ?? single),
   )
 
-/** `["a", "b"]`, or undefined where it is no such list. */
+/** Parses the JSON form `["a", "b"]`, or returns undefined. */
 export function listOf(text: string): readonly string[] | undefined {
   if (!/^\s*\[.*\]\s*$/s.test(text)) return undefined
   try {
@@ -50,7 +50,7 @@ export function listOf(text: string): readonly string[] | undefined {
   }
 }
 
-/** Lines that end with a backslash go on; remarks and empty lines are nobody's. */
+/** Joins continuation lines, and drops comments and blank lines. */
 function joinedLines(text: string): readonly string[] {
   const lines = text.split('\n').filter((line) => !/^\s*#/.test(line))
   const joined: string[] = []
@@ -75,7 +75,7 @@ function stepOf(line: string): Step {
   return { keyword: keyword.toUpperCase(), flags, rest, text: `${keyword.toUpperCase()} ${after}` }
 }
 
-/** `values`: of `--build-arg`. A text is what is wrong. */
+/** `values` are the `--build-arg` values. Returns a string on error. */
 export function readDockerfile(text: string, values: Variables): readonly Stage[] | string {
   const stages: (Stage & { steps: Step[] })[] = []
   const outside = new Map<string, string>()

@@ -1,8 +1,8 @@
 /**
- * A command line in a container on the learner's own computer: a machine that exists only while it runs, with one container of the image. The
- * time that it takes is counted, and nobody else notices.
+ * Runs a command in a container on the user's computer, using a temporary machine outside the cluster. Elapsed time is
+ * measured but does not advance the cluster's clock.
  *
- * Left out: the network, but for names: every name leads somewhere, so that packages can be installed.
+ * Left out: networking, except that every DNS name resolves so that packages can be installed.
  */
 
 import type { Pod } from '../../api/types.generated.ts'
@@ -26,7 +26,7 @@ import type { Outside, Turn } from '../turn.ts'
 
 export interface Ran {
   readonly printed: readonly OutputPiece[]
-  /** Undefined when it would run for ever. */
+  /** Undefined if the command never exits. */
   readonly code: number | undefined
   readonly files: Files
   readonly took: Millis
@@ -69,13 +69,13 @@ function beginning(turn: Turn, pod: Pod, content: ImageContent, id: string): rea
   return [{ ...newRecord(pod), runtime, seen: runtime }, running]
 }
 
-/** The name server of a computer that has a way out. */
+/** A network in which every name resolves and every connection times out. */
 const NETWORK = {
   resolve: (_from, _nameserver, { name, type }) => answerOf([{ name, type, ttl: 60, data: '203.0.113.7' }]),
   dial: () => ({ error: 'timeout' }),
 } as Partial<Outside> as Outside
 
-/** Longer than anything takes that ends at all. */
+/** A command that runs longer is considered never to exit. */
 const PATIENCE: Millis = minutes(10)
 
 export function runInside(

@@ -1,8 +1,8 @@
 /**
- * `podman inspect`: all that is known of an image, and what a container of it would be given.
+ * `podman inspect` for images.
  *
  * Upstream: podman 5.8, github.com/opencontainers/image-spec (config.md)
- * Left out: ports and labels of images that were fetched.
+ * Left out: ports and labels of pulled images.
  */
 import { BUILT_IN } from '../../lang/go-template/built-in.ts'
 import { functions } from '../../lang/go-template/call.ts'
@@ -18,7 +18,7 @@ import { blobsOf, manifestOf } from './registries.ts'
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
-/** What its Dockerfile said under this keyword. */
+/** The arguments of all Dockerfile instructions with this keyword, from the history. */
 const remarks = ({ history }: OwnImage, keyword: string): readonly string[] =>
   history.flatMap(({ by }) => {
     const start = `/bin/sh -c #(nop) ${keyword} `
@@ -27,7 +27,7 @@ const remarks = ({ history }: OwnImage, keyword: string): readonly string[] =>
 
 const withProtocol = (port: string): string => (port.includes('/') ? port : `${port}/tcp`)
 
-/** Built here, not by somebody long ago. */
+/** Whether the image was built locally. */
 const isOwn = ({ createdAt }: OwnImage): boolean => createdAt >= 0
 
 function labelsOf(image: OwnImage): Readonly<Record<string, string>> {
@@ -38,7 +38,7 @@ function labelsOf(image: OwnImage): Readonly<Record<string, string>> {
 const some = (name: string, values: Readonly<Record<string, unknown>>): object =>
   Object.keys(values).length > 0 ? { [name]: values } : {}
 
-/** What a container of it begins with. */
+/** The `Config` section of the image. */
 function settingsOf(image: OwnImage) {
   const {
     user,
@@ -74,7 +74,7 @@ const historyOf = ({ history }: OwnImage) =>
 
 const layersOf = (image: OwnImage): readonly string[] => blobsOf(image).map((blob) => `sha256:${blob}`)
 
-/** As it lies in the image itself. */
+/** The OCI image configuration. */
 export const configurationOf = (image: OwnImage): object => ({
   created: timestamp(image.createdAt),
   architecture: 'amd64',
@@ -117,12 +117,12 @@ function toldImage(image: OwnImage) {
 
 const INDENT = 5
 
-/** Fields that a template may name although the image says nothing of them. */
+/** Zero values, so that templates can refer to unset fields. */
 const UNSAID = { User: '', ExposedPorts: {}, Entrypoint: [], Cmd: [], Volumes: {}, Labels: {}, StopSignal: '' }
 
 const FUNCTIONS = { ...BUILT_IN, ...functions({ 'json(any) string': (value: Value) => goJsonOf(toTree(value)) }) }
 
-/** All of them go through a template of Go, one a line. */
+/** Renders each item with a Go template, one per line. */
 export function byTemplate(
   name: string,
   told: readonly object[],

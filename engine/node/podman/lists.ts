@@ -1,4 +1,4 @@
-/** `podman images` and `podman history`: what there is, and how it came to be. */
+/** `podman images` and `podman history`. */
 import { ageText, sizeText } from '../../std/rough.ts'
 import { alignRows } from '../../std/table.ts'
 import type { Millis } from '../../std/time.ts'
@@ -19,13 +19,13 @@ function rowsOf(image: OwnImage, now: Millis): readonly (readonly string[])[] {
   })
 }
 
-/** Steps on the way to another image are shown only with `--all`. */
+/** Intermediate images are shown only with `--all`. */
 export const shownImages = (images: readonly OwnImage[], all: boolean): readonly OwnImage[] =>
   images
     .filter(({ id, names }) => all || names.length > 0 || !images.some(({ parent }) => parent === id))
     .toSorted((one, other) => other.createdAt - one.createdAt)
 
-/** As templates name them. */
+/** The fields available to `--format` templates. */
 export const imageFields = (images: readonly OwnImage[], now: Millis): readonly object[] =>
   images
     .flatMap((image) => rowsOf(image, now))
@@ -41,7 +41,7 @@ const WIDTH = 45
 
 const cut = (text: string): string => (text.length > WIDTH ? `${text.slice(0, WIDTH - 3)}...` : text)
 
-/** The oldest image that ends with the same files. */
+/** The ID of the oldest image whose top layer is this one. */
 function firstWith(images: readonly OwnImage[], { history }: OwnImage, at: number): string {
   const sameFiles = (one: OwnImage) => one.history.findLast(({ sizeBytes }) => sizeBytes > 0) === history[at]
   const [first] = images

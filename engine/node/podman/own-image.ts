@@ -1,6 +1,6 @@
 /**
- * Images on the learner's own computer: those that were built there and those that were fetched for it. Every step of a build is an image, and
- * that is the cache: the same step on the same parent need not be done again.
+ * Images on the user's computer, built or pulled. Every build step is stored as an image, which serves as the build
+ * cache.
  */
 
 import type { FileNode, Files } from '../../images/file-tree.ts'
@@ -11,7 +11,7 @@ import { visitSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import type { Millis } from '../../std/time.ts'
 
-/** A line of its history. Only those that changed files have a layer. */
+/** A history entry. Only entries that changed files have a layer. */
 export interface Deed {
   readonly by: string
   readonly at: Millis
@@ -20,16 +20,16 @@ export interface Deed {
 }
 
 export interface OwnImage {
-  /** Sixty-four digits. */
+  /** 64 hexadecimal digits. */
   readonly id: string
-  /** Complete, the newest first. */
+  /** Fully qualified, newest first. */
   readonly names: readonly string[]
   readonly createdAt: Millis
   readonly content: ImageContent
-  /** The newest last. */
+  /** Oldest first. */
   readonly history: readonly Deed[]
   readonly parent?: string
-  /** What was done to the parent. */
+  /** The cache key of the instruction that produced this image from its parent. */
   readonly deed?: string
 }
 
@@ -41,7 +41,7 @@ export const idOf = (...parts: readonly unknown[]): string => digestOf(parts.joi
 
 export const shortId = (id: string): string => id.slice(0, 12)
 
-/** What was built here belongs to `localhost`; everything else is completed as everywhere. */
+/** Qualifies a name. A short name belongs to `localhost`. */
 export function ownName(name: string): string {
   const parsed = parseImage(name)
   if (isBadReference(parsed)) return name
@@ -49,7 +49,7 @@ export function ownName(name: string): string {
   return isShort ? `localhost/${name}${/:[^/]*$/.test(name) ? '' : ':latest'}` : parsed.name
 }
 
-/** By name, as it was given or as it would be fetched, or by the beginning of its id. */
+/** Finds an image by local name, registry name or ID prefix. */
 export function findOwn(images: readonly OwnImage[], name: string): OwnImage | undefined {
   const parsed = parseImage(name)
   const wanted = [ownName(name), isBadReference(parsed) ? name : parsed.name]
@@ -59,7 +59,7 @@ export function findOwn(images: readonly OwnImage[], name: string): OwnImage | u
   )
 }
 
-/** A name means one image: whoever had it before has it no more. */
+/** Tags an image, removing the name from any other image. */
 export const named = (images: readonly OwnImage[], image: OwnImage, name: string): readonly OwnImage[] =>
   [...images.filter(({ id }) => id !== image.id), image].map((one) => {
     const others = one.names.filter((other) => other !== name)
@@ -69,7 +69,9 @@ export const named = (images: readonly OwnImage[], image: OwnImage, name: string
 
 const MONTH: Millis = 30 * 24 * 3_600_000
 
-/** As a registry has it: somebody made it long ago, and it comes as one layer. */
+/**
+ * Converts a registry image to a local one, with one layer and a creation time a month before the simulation starts.
+ */
 export function fetchedImage(
   { repository, tags, digest, sizeBytes, ...content }: RegistryImage,
   name: string,
@@ -88,7 +90,7 @@ const BLOCK = 512
 const blocks = ({ kind, text, size = text.length }: FileNode): number =>
   BLOCK + (kind === 'file' ? Math.ceil(size / BLOCK) * BLOCK : 0)
 
-/** The size of a layer: an archive of what is different. */
+/** The size of a tar archive of the changed files. */
 export function layerSize(before: Files, after: Files): number {
   let size = 2 * BLOCK
   visitDifferences(before, after, (_path, _old, node) => {
@@ -97,7 +99,7 @@ export function layerSize(before: Files, after: Files): number {
   return size
 }
 
-/** What tells whether the same is copied. */
+/** Serializes files for use in a cache key. */
 export function textOfFiles(files: Files): string {
   const parts: string[] = []
   visitSorted(files, ({ kind, mode, text }, path) => void parts.push(`${path} ${kind} ${mode} ${text}`))

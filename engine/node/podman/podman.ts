@@ -1,9 +1,8 @@
 /**
- * `podman`, and `docker`, which takes the same words: images are built on the learner's own computer, looked at, tried and pushed to a
- * registry, from where the machines of the cluster fetch them.
+ * `podman` and its alias `docker`: build, inspect, run and push images on the user's computer.
  *
  * Upstream: podman 5.8
- * Left out: containers that go on running here, volumes, networks, Compose; questions before something is removed.
+ * Left out: detached containers, volumes, networks, Compose, confirmation prompts.
  */
 
 import { passedOverText } from '../../images/passed-over.ts'
@@ -19,7 +18,7 @@ import { historyTable, imageFields, imageTable, shownImages } from './lists.ts'
 import { findOwn, idOf, named, type OwnImage, ownName, shortId } from './own-image.ts'
 import { fetchOwn, notFound, push, travelling } from './registries.ts'
 
-/** What is on this computer, and what registries have been given. */
+/** The local images, and those pushed to registries. */
 export interface Shelf {
   readonly images: readonly OwnImage[]
   readonly pushed: readonly RegistryImage[]
@@ -28,7 +27,7 @@ export interface Shelf {
 interface Result {
   readonly shelf?: Shelf
   readonly said: readonly Said[]
-  /** Undefined when it goes on until it is interrupted. */
+  /** Undefined if the command runs until interrupted. */
   readonly code: number | undefined
 }
 
@@ -43,7 +42,7 @@ interface Line {
   readonly operands: readonly string[]
 }
 
-/** Short and long names of the flags that have a value, by verb; `run` ends its own flags with the image. */
+/** The flags that take a value, by subcommand, mapped to their long names. */
 const VALUES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   build: { t: 'tag', tag: 'tag', f: 'file', file: 'file', 'build-arg': 'build-arg', target: 'target' },
   images: { f: 'filter', filter: 'filter', format: 'format' },
@@ -66,7 +65,7 @@ const VALUES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 }
 
-/** The other flags that have their effect, or would have none here. */
+/** The other flags that are supported or harmless. */
 const SWITCHES: Readonly<Record<string, string>> = {
   build: 'q quiet no-cache',
   history: 'no-trunc',
@@ -81,7 +80,7 @@ const SWITCHES: Readonly<Record<string, string>> = {
   save: 'q quiet m',
 }
 
-/** Not modelled, but what follows them is no operand. */
+/** Unsupported flags that take a value. */
 const WITH_VALUE = /^--(platform|label|network|memory|cpus|hostname|cap-add|cap-drop|env-file)$/
 
 function passedOver(verb: string, { flags }: Line): readonly Said[] {
@@ -113,7 +112,7 @@ function lineOf(verb: string, words: readonly string[]): Line {
 
 const isQuiet = ({ flags }: Line): boolean => flags.has('q') || flags.has('quiet')
 
-/** `given` is what came on standard input. */
+/** The last argument is the content of stdin. */
 type Verb = (line: Line, shelf: Shelf, host: CommandHost, given: string) => Result
 
 const absolute = ({ directory }: CommandHost, path: string): string =>
@@ -149,7 +148,7 @@ const buildImage: Verb = ({ flags, operands }, shelf, host) => {
   return { shelf: { ...shelf, images }, said: isQuiet({ flags, operands }) && code === 0 ? lastLine(said) : said, code }
 }
 
-/** The image's id, behind the names that it got. */
+/** The last line of build output, which is the image ID. */
 const lastLine = (said: readonly Said[]): readonly Said[] => [
   { text: `${said.at(-1)!.text.trimEnd().split('\n').at(-1)}\n` },
 ]
@@ -199,7 +198,7 @@ const sameName = (one: RegistryImage, other: RegistryImage): boolean =>
   one.repository === other.repository && one.tags[0] === other.tags[0]
 
 const pushImage = withImage((image, line, shelf) => {
-  // A name without a registry is one of this computer's where it is looked for, and one of the public hub's where it goes.
+  // A short name means `localhost` as the source and docker.io as the destination.
   const [name = '', to = name] = line.operands
   const { said, image: pushed } = push(image, to)
   if (!pushed) return { said, code: FAILED }
@@ -216,7 +215,7 @@ const pullImage: Verb = ({ operands }, shelf) => {
   return { shelf: { ...shelf, images }, said: [...said, { text: `${image.id}\n` }], code: 0 }
 }
 
-/** An image without a name goes, with the steps that led only to it. */
+/** Deletes an untagged image and any parents that only it used. */
 function withoutNameless(
   all: readonly OwnImage[],
   id: string,
@@ -257,7 +256,7 @@ const removeImages: Verb = (line, shelf, host, given) => {
   )
 }
 
-/** What names were taken from. */
+/** Deletes dangling images. */
 const prune: Verb = (_line, shelf) => {
   const nameless = shownImages(shelf.images, false).filter(({ names }) => names.length === 0)
   let { images } = shelf
@@ -337,7 +336,7 @@ function savingProblem({ flags, operands }: Line, { images }: Shelf, host: Comma
   return isTaken && format === 'docker-archive' ? "docker-archive doesn't support modifying existing images" : undefined
 }
 
-/** The names behind the first are names that it gets. */
+/** Operands after the first are additional tags. */
 const saveImage: Verb = (line, shelf, host) => {
   const { flags, operands } = line
   const problem = savingProblem(line, shelf, host)
@@ -421,7 +420,7 @@ Available Commands:
   tag         Add a tag to an image
 `
 
-/** Verbs of podman that are about containers which stay. */
+/** Subcommands for long-running containers, which are not simulated. */
 const OF_CONTAINERS = ['attach', 'compose', 'cp', 'create', 'exec', 'kill', 'logs', 'restart', 'rm', 'start', 'stop']
 
 /** `podman image ls` is `podman images`. */
@@ -454,10 +453,10 @@ interface Talking {
   readonly code: number | null
 }
 
-/** What goes to the other stream comes after it. */
+/** Whether a chunk is delayed or goes to the other stream. */
 const isLater = ({ after = 0, isError }: Said, first: Said): boolean => after > 0 || isError !== first.isError
 
-/** Says what is due, and waits for the rest. */
+/** Emits the output that is due and schedules the rest. */
 function talk({ left, code }: Talking, host: CommandHost): readonly [Talking, CommandOutput] {
   const later = left.findIndex((one, at) => at > 0 && isLater(one, left[0]!))
   const [due, rest] = later < 0 ? [left, []] : [left.slice(0, later), left.slice(later)]
@@ -470,16 +469,16 @@ function talk({ left, code }: Talking, host: CommandHost): readonly [Talking, Co
 
 const EMULATED = 'Emulate Docker CLI using podman. Create /etc/containers/nodocker to quiet msg.\n'
 
-/** What came so far. */
+/** The stdin received so far. */
 interface Reading {
   readonly given: string
 }
 
-/** Only `podman load` reads, where no file is named. */
+/** Only `podman load` without --input reads stdin. */
 const isReading = ({ argv }: CommandHost): boolean =>
   argv.includes('load') && !argv.some((word) => /^(-q?i|--input)/.test(word))
 
-/** `keep` puts the shelf back where it is kept. */
+/** `save` stores the updated image store. */
 export function podman(
   state: Talking | Reading | undefined,
   input: Parameters<Command['run']>[1],

@@ -1,7 +1,7 @@
 /**
- * Images come from registries and go there. Whoever sits at this computer is logged in to docker.io as `learner`.
+ * Pulls from and pushes to registries. The user is logged in to docker.io as `learner`.
  *
- * Upstream: github.com/containers/image (texts of podman 5.8)
+ * Upstream: github.com/containers/image (messages of podman 5.8)
  */
 
 import { digestOf, type ImageContent, type RegistryImage } from '../../images/registry/image-content.ts'
@@ -14,15 +14,15 @@ import { fetchedImage, idOf, named, type OwnImage, shortId, sizeOf } from './own
 const ACCOUNT = 'learner'
 
 export interface Fetching {
-  /** What was pushed, besides what the world has. */
+  /** Images pushed by the user, in addition to the built-in ones. */
   readonly pushed: readonly RegistryImage[]
 }
 
-/** Layers of an image, by the names under which they travel. */
+/** The blob IDs of an image's layers. */
 export const blobsOf = ({ history }: OwnImage): readonly string[] =>
   history.flatMap(({ sizeBytes, by, at }) => (sizeBytes > 0 ? [idOf('blob', by, at, sizeBytes)] : []))
 
-/** Told beside the output, as it goes on. */
+/** Progress output, which goes to stderr. */
 const beside = (text: string, after: Millis = 0): Said => ({ text, isError: true, ...(after > 0 && { after }) })
 
 const SIGNATURES = 'Getting image source signatures\n'
@@ -33,7 +33,7 @@ export function travelling(image: OwnImage, time: Millis): readonly Said[] {
   return [beside(SIGNATURES), beside(blobs.join(''), time), beside(config)]
 }
 
-/** Of what was pushed from here. */
+/** The manifest digest of a locally built image. */
 export const manifestOf = (id: string): string => digestOf(`manifest ${id}`)
 
 export interface Pulled {
@@ -65,7 +65,7 @@ export const notFound = (name: string, { path, tag }: ImageReference): string =>
   return `Error: ${source}: reading manifest ${tag} in docker.io/${path}: manifest unknown\n`
 }
 
-/** What others have of it. */
+/** Converts a local image to its registry form. */
 export function inRegistry(
   image: OwnImage,
   { repository, tag = 'latest' }: Pick<ImageReference, 'repository' | 'tag'>,

@@ -1,4 +1,4 @@
-/** Every program there is, by the name images know it by. */
+/** The registry of simulated programs, keyed by the name that image definitions use. */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { coredns } from '../../images/coredns.ts'
@@ -8,12 +8,12 @@ import { part } from '../../std/part.ts'
 import { nginx } from './nginx.ts'
 import type { NodeProgram } from './node-host.ts'
 
-/** Each is made once. */
+/** Caches each program after its first use. */
 const known: Record<string, NodeProgram | undefined> = { coredns, pause } as Record<string, NodeProgram>
 
 const seldom = part<typeof import('./seldom.ts')>('programs')
 
-/** `nginx 1.27.5` is nginx of that version, `stand-in 8080` listens there. */
+/** A name may carry a parameter: a version in `nginx 1.27.5`, a port in `stand-in 8080`. */
 function made(name: string): NodeProgram {
   const [program, rest = ''] = name.split(' ')
   if (program === 'nginx') return nginx(rest) as NodeProgram
@@ -24,6 +24,9 @@ function made(name: string): NodeProgram {
 
 export const programNamed = (name: string): NodeProgram => (known[name] ??= made(name))
 
-/** Undefined if the container runs the model of its image, as it always does on a machine without image settings. */
+/**
+ * Returns undefined if the container runs the built-in model of its image, which is always the case on a machine
+ * without image settings.
+ */
 export const standInOf = (settings: ImageSettings | undefined, pod: Pod, container: Container): StandIn | undefined =>
   settings && seldom().standInFor(settings, pod, container)

@@ -1,8 +1,8 @@
 /**
- * Programs that come with a server or a language, of which people ask one thing above all: is the server up? That they tell. What else they can do
- * is said to be missing.
+ * Database clients and language interpreters that ship with images. Most support only the health check commands used in
+ * probes, and report anything else as unsupported.
  *
- * Left out: languages, but for a little Python.
+ * Left out: language runtimes, except for a small subset of Python.
  */
 
 import { baseName } from '../../images/file-tree.ts'
@@ -19,7 +19,10 @@ const missing = ({ argv }: NodeHost): ProgramOutput => ({
   exit: 1,
 })
 
-/** A language that is given nothing has nothing to do; what a container is there for is taken for a server. */
+/**
+ * Without arguments or stdin, an interpreter exits at once. As the container's main process it is assumed to be a
+ * server.
+ */
 const interpreter: NodeProgram<null> = {
   ignoresEnvironment: true,
   run: (state, input, host) => {
@@ -34,7 +37,7 @@ const once = (run: (host: NodeHost) => ProgramOutput): NodeProgram<null> => ({
   run: (_state, input, host) => [null, input.type === 'start' ? run(host) : {}],
 })
 
-/** What is said to whoever only wants to know whether the server takes calls, and how it ends when it does not. */
+/** A client that supports only a ping command, which succeeds if the local port is listening. */
 const asking = (port: number, isAsked: RegExp, up: string, down: string, exit: number): NodeProgram<null> =>
   once((host) => {
     if (!isAsked.test(host.argv.join(' '))) return missing(host)
@@ -46,7 +49,7 @@ const PING_DOWN =
 
 const MONGO_DOWN = 'MongoNetworkError: connect ECONNREFUSED 127.0.0.1:27017\n'
 
-/** `python3 -m http.server 8080` shows the files below its directory. */
+/** `python3 -m http.server 8080` serves the working directory. */
 const fileServer = serving({
   ports: ({ argv }) => [Number(argv.find((word) => /^\d+$/.test(word)) ?? 8000)],
   banner: ({ argv }) => {
@@ -63,7 +66,7 @@ const fileServer = serving({
   },
 })
 
-/** A program that a container is there for, and that is not understood, is taken for a server: most are. */
+/** An unsupported script that is the container's main process is assumed to be a server. */
 const pythonOrServer: NodeProgram = {
   run: (state, input, host) => {
     if (host.argv.includes('http.server')) return (fileServer as NodeProgram).run(state, input, host)

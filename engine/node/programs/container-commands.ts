@@ -1,8 +1,8 @@
 /**
- * Commands that only a container has, or says differently: busybox's words where they are not those of the larger tools,
- * and the programs that ask the container about itself or its neighbours.
+ * Resolves command names inside a container: the image's programs, container-specific commands, and the shared shell
+ * commands with busybox's error messages.
  *
- * What one looks at a network, at processes and at disks with is in tools/, which is loaded when somebody does.
+ * Network, process and disk diagnostics are in tools/.
  */
 
 import { tar } from '../../images/archive.ts'
@@ -43,7 +43,7 @@ const saying =
   (host) =>
     atOnce((command) => run(host, command))
 
-/** A sandbox may have a kernel of its own. */
+/** A gVisor sandbox reports its own kernel version. */
 function kernelOf({ kernel }: NodeHost): string {
   const { turn, pod } = kernel()
   return pod.pod.spec.runtimeClassName && host().isInGvisor(turn, pod.pod) ? '4.19.0-gvisor' : KERNEL_VERSION
@@ -55,7 +55,7 @@ const ofItself = (tell: Tell): Make =>
     return tell({ hostname: name, user, kernelVersion: () => kernelOf(program), read: files.read }, argv)
   })
 
-/** Run by itself and not by a shell, `env` sees only what its container was given. */
+/** When it is run directly instead of by a shell, `env` prints only the container's environment. */
 const environmentBy =
   (name: 'env' | 'printenv'): Make =>
   (host) => {
@@ -66,7 +66,7 @@ const environmentBy =
 
 const DEVICES: Readonly<Record<string, string>> = { cgroup2: 'cgroup', ext4: '/dev/sda1' }
 
-/** What is mounted where; `-t TYPE` shows only those. */
+/** Lists the mounts, filtered by `-t TYPE`. */
 function mountedText(host: NodeHost, argv: readonly string[]): string {
   const type = argv.includes('-t') ? argv[argv.indexOf('-t') + 1] : undefined
   return toldMounts(host)
@@ -89,7 +89,7 @@ const settingPath = (name: string): string => `/proc/sys/${name.replaceAll('.', 
 
 const SETTINGS = '/etc/sysctl.d'
 
-/** Files with settings that are to count from now on: all of them with `--system`, one with `-p`. */
+/** The configuration files to load: all of /etc/sysctl.d with `--system`, or one file with `-p`. */
 function settingsFiles({ argv, files }: CommandHost): readonly string[] {
   if (argv[1] === '-p') return [argv[2] ?? '/etc/sysctl.conf']
   const names = argv[1] === '--system' ? files.list(SETTINGS) : []
@@ -113,7 +113,10 @@ function sysctl(command: CommandHost): Finished {
   return { out: applied.map((one) => one.out ?? '').join(''), err, ...(err && { code: 1 }) }
 }
 
-/** What the kernel is set to for this Pod, as far as the Pod said anything; and, on a machine, what it is to be set to: `-w NAME=VALUE`. */
+/**
+ * Prints sysctls (`NAME`) or sets them (`NAME=VALUE`). A Pod sees the sysctls of its securityContext; setting them
+ * works on a machine.
+ */
 function set({ argv, files }: CommandHost, words: readonly string[]): Finished {
   const told = words.map((word) => {
     const [name = '', value] = word.trim().split(/ *= */)
@@ -126,7 +129,7 @@ function set({ argv, files }: CommandHost, words: readonly string[]): Finished {
   return { out, err, ...(err && { code: 1 }) }
 }
 
-/** It comes with dig, or with busybox. */
+/** Picks BIND's nslookup if the image has dig, and busybox's otherwise. */
 function nslookupOf(host: NodeHost) {
   if (host.files().lstat('/bin/dig')) return bindNslookup
   return hasOldLookup(host.kernel().container.image) ? lookUpNameOfOld : lookUpName
@@ -151,7 +154,7 @@ const OWN: Readonly<Record<string, Make>> = {
   tar,
 }
 
-/** Nobody has told a container which letters its people like. */
+/** Containers run in the C locale, so messages use ASCII quotes. */
 const PLAIN_QUOTES: Rewording = [[/[‘’]/g, "'"]]
 
 const NO_FILE = '(No such file or directory|Permission denied)'
@@ -160,7 +163,7 @@ const cannotOpen = (name: string): Rewording => [
   [new RegExp(`^${name}: (?!can't)(.*?): ${NO_FILE}$`, 'gm'), `${name}: can't open '$1': $2`],
 ]
 
-/** Busybox says some things in other words than the larger tools. */
+/** Rewrites GNU error messages to their busybox equivalents. */
 const BUSYBOX_WORDS: Readonly<Record<string, Rewording>> = {
   cat: [...cannotOpen('cat'), [/^cat: .*: Is a directory$/gm, 'cat: read error: Is a directory']],
   chmod: [[/^chmod: invalid mode: (.*)\n.*$/gm, 'chmod: invalid mode $1']],
@@ -218,7 +221,7 @@ function programInput(input: CommandInput): ProgramInput {
   return input.type === 'woke' ? { type: 'woke' } : { type: 'start' }
 }
 
-/** A program of the image that a shell runs: the same program, with the shell waiting for it. */
+/** Adapts a program of the image to a command that the shell runs and waits for. */
 const asCommand = (program: NodeProgram, host: NodeHost): Command => ({
   run: (state, input, command) => {
     if (input.type === 'signal') return [state, { exit: 130 }]
@@ -240,7 +243,7 @@ const asCommand = (program: NodeProgram, host: NodeHost): Command => ({
         ...(stderr && { stderr }),
         ...(exit !== undefined && { exit }),
         ...(exit === undefined && program.reads && { reads: true }),
-        // A server runs until it is ended.
+        // A server runs until it is killed.
         ...(exit === undefined && { wakeAt: wakeAt ?? command.now() + FOREVER }),
       },
     ]
@@ -250,7 +253,7 @@ const asCommand = (program: NodeProgram, host: NodeHost): Command => ({
 const KILLED = 137
 const FOREVER = 1e12
 
-/** A machine has them without an image. */
+/** Programs that are installed on machines as well as in images. */
 const ON_MACHINES: ReadonlyMap<string, NodeProgram> = new Map(
   Object.entries({ etcdctl, etcdutl } as Record<string, NodeProgram>),
 )

@@ -1,10 +1,11 @@
 /**
- * The control plane's programs, where it runs in Pods: they start if they find what their flags name, say whether they are well, and what they
- * do is done by the world that runs them.
+ * The processes in control plane Pods and kube-proxy Pods. They check the files named by their flags at startup and
+ * serve health endpoints. The components' logic runs elsewhere in the simulation.
  *
- * Upstream: cmd/kube-apiserver, cmd/kube-controller-manager, cmd/kube-scheduler, cmd/kube-proxy; go.etcd.io/etcd, server/etcdmain
- * Left out: logs beyond what keeps them from starting, and kube-proxy's mode, of which no event warns; elections; flags
- * that do not exist; the rules of kube-proxy are there without its Pod.
+ * Upstream: cmd/kube-apiserver, cmd/kube-controller-manager, cmd/kube-scheduler, cmd/kube-proxy; go.etcd.io/etcd,
+ * server/etcdmain
+ * Left out: logs other than startup errors and kube-proxy's mode; the warning Event about that mode; errors for unknown
+ * flags. kube-proxy's rules exist even without its Pod.
  */
 
 import { healthy, isHealthCheck } from '../../images/grpc-health.ts'
@@ -18,13 +19,11 @@ import { EPOCH, type Millis, microTimestamp, seconds } from '../../std/time.ts'
 import { chosenIn } from '../proxy/choice.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-// ---- files that are not there ----
-
 /** The value of a flag, `--kubeconfig=/etc/…` */
 const flagOf = ({ argv }: NodeHost, name: string): string | undefined =>
   argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
 
-/** Flags that name files, in the order in which they are read, and what is said before the problem. */
+/** Flags that name files, in the order in which they are read, each with its error prefix. */
 type Named = readonly (readonly [flag: string, says: string])[]
 
 const API_SERVER: Named = [
@@ -77,7 +76,7 @@ function lostIn(named: Named, host: NodeHost): Lost | undefined {
   return undefined
 }
 
-/** Several lines are set in, below one another. */
+/** Quotes a value like klog: multi-line values become an indented block. */
 const quoted = (why: string): string =>
   why.includes('\n') ? `<\n\t${why.trimEnd().replaceAll('\n', '\n\t')}\n >` : JSON.stringify(why)
 
@@ -99,11 +98,9 @@ function missingForEtcd(host: NodeHost): string | undefined {
   return `${JSON.stringify({ level: 'fatal', ts: microTimestamp(host.now()), caller, msg: lost.says, error })}\n`
 }
 
-// ---- what they answer ----
-
 const HEALTH: ReadonlySet<string> = new Set(['/healthz', '/livez', '/readyz'])
 
-/** What only the world can answer: it knows what is stored. */
+/** Forwards requests to the simulated component, which has the stored data. */
 const answeredBy =
   (component: 'etcd' | 'kube-apiserver') =>
   (request: HttpRequest, host: NodeHost): HttpResponse => {
@@ -118,9 +115,7 @@ const answeredBy =
 const health = (request: HttpRequest): HttpResponse =>
   HEALTH.has(pathOf(request)) ? plain('ok') : plain('404 page not found\n', 404)
 
-// ---- the programs ----
-
-/** Whether it starts depends on files, so there is no beginning that is always the same. */
+/** Startup depends on files, so the program has no precomputed start output. */
 function starting(ports: readonly number[], answer: Answer, hindrance: Hindrance): NodeProgram<string> {
   const instead = (host: NodeHost) => {
     const why = hindrance(host)
@@ -133,20 +128,20 @@ function starting(ports: readonly number[], answer: Answer, hindrance: Hindrance
 type Answer = (request: HttpRequest, host: NodeHost) => HttpResponse
 type Hindrance = (host: NodeHost) => string | undefined
 
-/** For so long it tries to reach etcd before it gives up, and so often. */
+/** How long kube-apiserver tries to reach etcd before it exits. */
 const PATIENCE: Millis = seconds(20)
 const RETRY: Millis = seconds(1)
 
 const CONNECTING = 'connecting since '
 
-/** Whether anybody listens where etcd should be. */
+/** Whether the first address in `--etcd-servers` accepts connections. */
 function findsEtcd(host: NodeHost): boolean {
   const [, address = '', port = ''] = /^https?:\/\/([^:]+):(\d+)/.exec(flagOf(host, 'etcd-servers') ?? '') ?? []
   const request = { method: 'GET', path: '/health', headers: [], body: '', remote: '', local: `${address}:${port}` }
   return !isFetchFailure(host.fetch(address, Number(port), request))
 }
 
-/** What an administrator tells it in files. */
+/** Flags that name configuration files which are validated at startup. */
 const TOLD = ['encryption-provider-config', 'audit-policy-file']
 
 function wrongFile(host: NodeHost): string | undefined {
@@ -159,7 +154,7 @@ function wrongFile(host: NodeHost): string | undefined {
   return undefined
 }
 
-/** A scheduler that is told how to work in a file reads nothing else. */
+/** With `--config`, the scheduler ignores `--kubeconfig`. */
 function schedulerProblem(host: NodeHost): string | undefined {
   const path = flagOf(host, 'config')
   if (path === undefined) return missing(SCHEDULER)(host)
@@ -171,7 +166,7 @@ function schedulerProblem(host: NodeHost): string | undefined {
 
 const server = starting([6443], answeredBy('kube-apiserver'), (host) => missing(API_SERVER)(host) ?? wrongFile(host))
 
-/** It does not listen before it has found its etcd. */
+/** kube-apiserver does not listen until it has connected to etcd. */
 const apiServer: NodeProgram<string> = {
   ...server,
   run: (state, input, host) => {
@@ -199,7 +194,10 @@ const DEPRECATED =
 
 const LINES: Readonly<Record<string, number>> = { iptables: 137, ipvs: 194, nftables: 254 }
 
-/** It says by which means it will work; what its state says, the kernel of its machine has. */
+/**
+ * Validates and logs the proxy mode. The machine's network stack reads the mode and the IPVS scheduler from the
+ * returned state.
+ */
 function proxyBegins(host: NodeHost): readonly [string, ProgramOutput] {
   const path = flagOf(host, 'config') ?? ''
   const text = host.files().read(path)

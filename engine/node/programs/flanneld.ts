@@ -1,9 +1,8 @@
 /**
- * flanneld, where it runs in a Pod of its own: it waits for the range of addresses that the cluster gives to its node, and joins the machine
- * to the network of all.
+ * flanneld running in a Pod: it reads the Node's `spec.podCIDR` and joins the machine to the overlay network.
  *
  * Upstream: flannel-io/flannel, main.go and pkg/subnet/kube
- * Left out: the network's own configuration, which is always 10.244.0.0/16 with VXLAN; what it logs when all is well.
+ * Left out: net-conf.json (the network is always 10.244.0.0/16 with VXLAN); logs of a successful start.
  */
 
 import type { Node } from '../../api/types.generated.ts'

@@ -1,7 +1,8 @@
 /**
- * nginx: serves what lies in /usr/share/nginx/html: the image brings a welcome page. Where something is mounted below /etc/nginx, it goes by that.
+ * nginx. By default it serves /usr/share/nginx/html, which holds the image's welcome page. If a volume is mounted under
+ * /etc/nginx, it uses that configuration.
  *
- * Left out: configuration that is written inside a container.
+ * Left out: configuration written inside the container.
  */
 
 import { isAsked, page, serving } from '../../images/web-server.ts'

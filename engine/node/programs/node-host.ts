@@ -6,7 +6,7 @@ import type { PodRecord } from '../kubelet/pod-record.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
 import type { Turn } from '../turn.ts'
 
-/** What the kernel knows of this container, its Pod and the machine: for `ip`, `ps`, `df`, `ping` and their like. */
+/** Kernel-level state of the container, its Pod and the machine, for tools such as `ip`, `ps`, `df` and `ping`. */
 export interface Kernel {
   readonly turn: Turn
   readonly pod: PodRecord
@@ -15,7 +15,7 @@ export interface Kernel {
 }
 
 export interface NodeHost extends ProgramHost {
-  /** A program of the image itself, by path or by name. */
+  /** Looks up a program of the image by path or name. */
   readonly executable: (path: string) => NodeProgram | undefined
   readonly kernel: () => Kernel
 }

@@ -1,7 +1,8 @@
 /**
- * `/proc/7/root`: the files that process 7 sees. So whoever debugs a container from beside it looks into it.
+ * `/proc/<pid>/root`: the root file system of another process, through which a debug container reads its target's
+ * files.
  *
- * Left out: changing them from there.
+ * Left out: writes through this path.
  */
 
 import type { FileTree } from '../../images/file-tree.ts'
@@ -11,7 +12,7 @@ import { filesOfProcess } from './tools/processes.ts'
 
 const ROOT = /^\/proc\/(\d+)\/root(\/.*)?$/
 
-/** Which files a path means, and where among them. */
+/** Returns the file tree that a path refers to and the path within it. */
 function behind(host: NodeHost, own: FileTree, path: string): readonly [FileTree, string] {
   const [, pid, inside = ''] = path.startsWith('/proc/') ? (ROOT.exec(path) ?? []) : []
   const tree = pid === undefined ? undefined : filesOfProcess(host, Number(pid))

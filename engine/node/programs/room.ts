@@ -1,8 +1,9 @@
 /**
- * How much fits into a volume that lies in memory: what it may take, what its Pod may take, or what the machine has.
+ * The capacity of a memory-backed volume: the smallest of its `sizeLimit`, the Pod's memory limit and the Node's
+ * allocatable memory.
  *
  * Upstream: pkg/volume/emptydir
- * Left out: small writes are not counted, only those of programs that fill disks.
+ * Left out: enforcement for ordinary writes; only disk-filling tools such as dd check it.
  */
 
 import { wholePodAmounts } from '../../api/pod-amounts.ts'
@@ -13,14 +14,14 @@ import { sortedEntries } from '../../std/sorted.ts'
 import { allocatableMemory } from '../node-status.ts'
 import type { NodeHost } from './node-host.ts'
 
-/** Undefined if one of its containers may take any amount. */
+/** Undefined if any container has no memory limit. */
 function memoryLimitOf(pod: Pod): number | undefined {
   const all = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])]
   const isLimited = pod.spec.resources?.limits?.memory || all.every(({ resources }) => resources?.limits?.memory)
   return isLimited ? amountOf(wholePodAmounts(pod, 'limits')['memory'] as string) : undefined
 }
 
-/** In bytes; undefined for what is not in memory. */
+/** In bytes; undefined if the mount is not a tmpfs. */
 export function roomIn(host: NodeHost, { fileSystem, source }: Mount): number | undefined {
   if (fileSystem !== 'tmpfs') return undefined
   const { pod, turn } = host.kernel()
@@ -32,7 +33,7 @@ export function roomIn(host: NodeHost, { fileSystem, source }: Mount): number | 
 
 export const sizeOf = ({ kind, size, text }: FileNode): number => (kind === 'file' ? (size ?? text.length) : 0)
 
-/** How many bytes still fit where a path lies, if what is there now is written anew. */
+/** The bytes available for a file at `path`, not counting the file that it replaces. */
 export function roomAt(host: NodeHost, path: string): number {
   const around = host.files().mounts.filter(({ at }) => path === at || path.startsWith(`${at}/`))
   const mount = around.toSorted((a, b) => b.at.length - a.at.length)[0]!

@@ -1,4 +1,4 @@
-/** The programs that a small cluster does without, by the name images know them by. */
+/** All simulated programs except pause, CoreDNS and nginx, keyed by the name that image definitions use. */
 
 import { busyboxHttpd } from '../../images/busybox-httpd.ts'
 import { echoBasic } from '../../images/echo-basic.ts'

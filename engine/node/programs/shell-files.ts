@@ -1,6 +1,6 @@
 /**
- * A container's files as the shell wants them, with the few that are not files at all: /dev/null, the first process's
- * output, and what /proc says about mounts and about oneself.
+ * Adapts a container's file system to the shell and adds the virtual files: /dev/null, the stdout of PID 1 and parts of
+ * /proc.
  */
 
 import { userName } from '../../images/accounts.ts'
@@ -17,14 +17,14 @@ import { processesIn } from './tools/processes.ts'
 
 const FIRST_OUTPUT: ReadonlySet<string> = new Set(['/proc/1/fd/1', '/proc/1/fd/2'])
 
-/** How a mount is used, as the kernel tells it. */
+/** The options column of /proc/mounts. */
 export function mountOptions(host: NodeHost, mount: Mount): string {
   const room = roomIn(host, mount)
   const size = room === undefined ? '' : `,size=${Math.floor(room / 1024)}k,inode64,noswap`
   return `${mount.readOnly ? 'ro' : 'rw'},relatime${size}`
 }
 
-/** Those that one is told of: what has no file system of its own is a part of another. */
+/** The mounts that /proc/mounts lists. Mounts without a file system type are internal. */
 export const toldMounts = (host: NodeHost): readonly Mount[] =>
   host.files().mounts.filter(({ fileSystem }) => fileSystem !== '')
 
@@ -41,7 +41,7 @@ const rights = (host: NodeHost): string => {
   return rightsText(pod.pod, container, running)
 }
 
-/** Which users of the machine those of the container are: the same, or some of those that nobody else has. */
+/** /proc/self/uid_map: the identity mapping, or a private range if the Pod has `hostUsers: false`. */
 function users(host: NodeHost): string {
   const { metadata, spec } = host.kernel().pod.pod
   if (spec.hostUsers !== false) return '         0          0 4294967295\n'
@@ -51,7 +51,7 @@ function users(host: NodeHost): string {
 
 const MANY = 65_536
 
-/** Of the first process, as `ps` shows it. A title that it gave itself is one word. */
+/** /proc/1/cmdline. A title that the process set itself is a single argument. */
 function commandLine(host: NodeHost): string {
   const [{ command } = { command: '' }] = processesIn(host)
   return `${command.includes(': ') ? command : command.replaceAll(' ', '\0')}\0`
@@ -59,10 +59,10 @@ function commandLine(host: NodeHost): string {
 
 const environment = (host: NodeHost): string => host.environment.map(([name, value]) => `${name}=${value}\0`).join('')
 
-/** Who has logged in to the machine is in no Pod. */
+/** Whether this is a login shell on the machine instead of a container. */
 const isLoggedIn = (host: NodeHost): boolean => host.kernel().pod.pod.metadata.uid === HOST
 
-/** A container takes its own for the root of all. */
+/** /proc/self/cgroup. A container has its own cgroup namespace and sees itself at the root. */
 const controlGroup = (host: NodeHost): string =>
   isLoggedIn(host) ? '0::/user.slice/user-0.slice/session-1.scope\n' : '0::/\n'
 

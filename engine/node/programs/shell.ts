@@ -1,9 +1,9 @@
 /**
- * The shell in a container, and every small program of busybox that is run on its own: the learner's shell with the
- * container's files, environment and neighbours around it.
+ * Runs the shell as a container process, connected to the container's files, environment and network. busybox applets
+ * that are started directly also run through it.
  *
- * Left out: the prompts of distributions other than busybox's and Debian's; servers that go into the background by themselves; what is left
- * of a script when the server that it waited for has ended.
+ * Left out: prompts other than busybox's and Debian's; servers that daemonize; the rest of a script after its
+ * foreground server exits.
  */
 
 import { baseName } from '../../images/file-tree.ts'
@@ -32,23 +32,26 @@ import { signalProcess } from './tools/processes.ts'
 
 interface ShellState {
   readonly shell: Shell
-  /** Lines are typed at it. */
+  /** The shell reads commands from stdin. */
   readonly interactive: boolean
   readonly unfinished: string
-  /** It computes without a pause. */
+  /** The script is CPU-bound. */
   readonly isBusy?: true
   readonly loop?: Loop
-  /** Of servers that a script has started, by the number of the task that runs each. */
+  /** The ports of servers that the script started, by task ID. */
   readonly ports?: Readonly<Record<number, readonly number[]>>
 }
 
-/** Where a shell that is busy was some while ago: if it comes back there and has asked for nothing, it will for ever. */
+/**
+ * Cycle detection for a busy shell. If it returns to a saved state without reading anything external, it loops forever
+ * and need not be run again.
+ */
 interface Loop {
   readonly text: string
-  /** How many more turns this is remembered, and how many it was meant to be. */
+  /** The time slices left until the saved state is replaced, and the current window size. */
   readonly left: number
   readonly turns: number
-  /** How long it has been busy, in turns. */
+  /** The number of time slices for which the shell has been busy. */
   readonly count: number
 }
 
@@ -58,7 +61,7 @@ const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
 
 interface Line {
   readonly name: string
-  /** Undefined: it reads what is typed. */
+  /** Undefined if the shell reads commands from stdin. */
   readonly script: string | undefined
   readonly positional: readonly string[]
 }
@@ -82,13 +85,13 @@ function shellLine(name: string, args: readonly string[], host: NodeHost): Line 
 
 const isApplet = (path: string): boolean => /^\/(usr\/)?s?bin\//.test(path)
 
-/** A program that is a text for the shell. */
+/** Returns the content of a file that starts with a shebang. */
 function scriptAt({ files }: NodeHost, path: string): string | undefined {
   const text = files().read(path)
   return typeof text === 'string' && text.startsWith('#!') ? text : undefined
 }
 
-/** What a command line asks of the shell. */
+/** Derives the script and its arguments from the process's command line. */
 function lineOf(host: NodeHost): Line {
   const [first = 'sh', ...args] = host.argv
   const name = baseName(first)
@@ -112,7 +115,7 @@ function begin(host: NodeHost): ShellState | ProgramOutput {
   return { stderr: `${name}: ${why}\n`, exit: 2 }
 }
 
-/** How a shell complains. What is missing is called otherwise when it was to be read than when it was to be made. */
+/** A shell's error message style. The message for a missing path differs between reading and writing. */
 interface Wording {
   readonly line: string
   readonly cannot: string
@@ -125,14 +128,14 @@ const ASH: Wording = {
   missing: { read: 'no such file', write: 'nonexistent directory' },
 }
 
-/** Debian's `sh`, which counts lines. */
+/** Debian's `sh`, which includes the line number. */
 const DASH: Wording = {
   line: '1: ',
   cannot: 'cannot',
   missing: { read: 'No such file', write: 'Directory nonexistent' },
 }
 
-/** Undefined for bash, whose words are the shell's own. */
+/** Undefined for bash, whose messages are the interpreter's default. */
 const wordingOf = ({ argv, files }: NodeHost): Wording | undefined =>
   baseName(argv[0] ?? '') === 'bash' ? undefined : files().lstat(BUSYBOX_PATH) ? ASH : DASH
 
@@ -171,7 +174,7 @@ function outputOf({ printed, wakeAt, done }: ShellOutput, ends: boolean): Progra
   }
 }
 
-/** The same host, which tells when something is asked for that may change. */
+/** Wraps a host to call `onRead` whenever the shell uses state that may change. */
 function watched(host: ShellHost, tell: () => void): ShellHost {
   const telling =
     <Args extends readonly unknown[], Result>(ask: (...args: Args) => Result) =>
@@ -191,18 +194,20 @@ function watched(host: ShellHost, tell: () => void): ShellHost {
 
 const NO_LOOP: Loop = { text: '', left: 1, turns: 1, count: 0 }
 
-/** Brent's way to find a circle: what is remembered is renewed after ever more turns. */
+/** One step of Brent's cycle detection: the saved state is replaced at doubling intervals. */
 const nextLoop = ({ text, left, turns, count }: Loop, now: string): Loop =>
   left > 1
     ? { text, left: left - 1, turns, count: count + 1 }
     : { text: now, left: 2 * turns, turns: 2 * turns, count: count + 1 }
 
-/** Who computes for long must not keep the whole cluster busy: it gets on ever more slowly. */
+/**
+ * After this many busy time slices the shell backs off exponentially, so that it cannot slow down the whole simulation.
+ */
 const PATIENCE = 32
 
 const pauseOf = ({ count }: Loop): Millis => Math.min(TIME_FOR_STEPS * 2 ** Math.max(0, count - PATIENCE), seconds(1))
 
-/** `isAlone`: it asked for nothing that may change. */
+/** Handles the result of a time slice. `isPure` means that the shell read no external state. */
 function after(
   { isBusy: _, loop, ...state }: ShellState,
   [shell, output]: readonly [Shell, ShellOutput],
@@ -244,7 +249,7 @@ function trapFor({ shell }: ShellState, signal: SignalName): string | undefined 
   return name === undefined ? undefined : traps[name]
 }
 
-/** `wait` does not go on waiting once a trap has run. */
+/** A trap interrupts `wait`. */
 function withoutWait(shell: Shell): Shell {
   const main = shell.tasks[MAIN]!
   const frames = main.frames.filter(({ is }) => is !== 'wait')
@@ -262,7 +267,7 @@ function onSignal(state: ShellState, signal: SignalName, host: NodeHost): readon
   return goOn(interrupted, { type: 'trapped', script }, host)
 }
 
-/** What a program that runs reads; ctrl-D ends it. */
+/** Passes input to the foreground command. Ctrl-D signals EOF. */
 function onTypedAtProgram(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
   if (!text.endsWith(END_OF_INPUT)) return goOn(state, { type: 'typed', text }, host)
   const rest = text.slice(0, -1)
@@ -271,7 +276,7 @@ function onTypedAtProgram(state: ShellState, text: string, host: NodeHost): read
   return [ended, { ...output, printed: [...(said.printed ?? []), ...(output.printed ?? [])] }]
 }
 
-/** What came before the end of input is a script like any other. */
+/** Runs the input that preceded EOF as a script, then exits. */
 function onLastTyped(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
   if (text === '') return [state, { exit: state.shell.tasks[MAIN]!.scope.lastCode }]
   const parsed = parseScript(text)
@@ -280,7 +285,7 @@ function onLastTyped(state: ShellState, text: string, host: NodeHost): readonly 
   return goOn(last, { type: 'go' }, host)
 }
 
-/** A complete line is run; an incomplete one waits for the next. */
+/** Runs a complete command, or buffers an incomplete one. */
 function onTyped(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
   if (text === INTERRUPT) return goOn({ ...state, unfinished: '' }, { type: 'interrupt' }, host)
   if (!state.interactive || !isIdle(state.shell)) return onTypedAtProgram(state, text, host)
@@ -297,7 +302,7 @@ function onTyped(state: ShellState, text: string, host: NodeHost): readonly [She
   return [next, left ? { ...output, exit: done & 255 } : output]
 }
 
-/** `/ # ` of busybox; `root@web:/# ` of bash. */
+/** busybox prints `/ # `; bash prints `root@web:/# `. */
 function promptOf({ shell, unfinished }: ShellState, host: NodeHost): string {
   if (unfinished !== '') return '> '
   const { directory } = shell.tasks[MAIN]!.scope
@@ -312,7 +317,7 @@ type Turned = readonly [ShellState | null, ProgramOutput]
 
 type Running = Extract<Frame, { is: 'program' }>
 
-/** A program of the image that a task of a script has come to: `sh -c 'prepare; exec nginx'`, `httpd -f & sleep 1d`. */
+/** The program of the image that a task is running, as in `sh -c 'prepare; exec nginx'` or `httpd -f & sleep 1d`. */
 function serverIn({ shell, interactive }: ShellState, task: number, host: NodeHost): Running | undefined {
   const frame = shell.tasks[task]?.frames.at(-1)
   return !interactive && frame?.is === 'program' && host.executable(frame.name) ? frame : undefined
@@ -324,7 +329,7 @@ const hostOfServer = (host: NodeHost, { argv, environment }: Running): NodeHost 
   environment: Object.entries(environment),
 })
 
-/** For which task something is that comes from outside: whose port was dialled, or who is in front. */
+/** Routes an input to the task that listens on its port, or to the main task. */
 function taskFor({ ports = {} }: ShellState, input: ProgramInput): number {
   if (input.type !== 'http' && input.type !== 'line') return MAIN
   return Number(Object.keys(ports).find((task) => ports[Number(task)]!.includes(input.port)) ?? MAIN)
@@ -345,7 +350,7 @@ function portsOf(server: Running, host: NodeHost): readonly number[] {
   return listens
 }
 
-/** The ports of servers that the script has just come to, and no longer those of servers that are gone. */
+/** Updates the listening ports after the script has started or stopped servers. */
 function opening([state, output]: Turned, host: NodeHost): Turned {
   if (!state || state.interactive || output.exit !== undefined) return [state, output]
   const { ports: known = {}, shell } = state
@@ -368,7 +373,7 @@ const piecesOf = ({ printed = [], stdout, stderr }: ProgramOutput): NonNullable<
   ...(stderr ? [{ stream: 'stderr', text: stderr } as const] : []),
 ]
 
-/** Whoever sits at a terminal is told when it is their turn. */
+/** Prints the prompt when an interactive shell on a TTY becomes idle. */
 function prompted([state, output]: Turned, before: ShellState | null, input: ProgramInput, host: NodeHost): Turned {
   if (!state?.interactive || !host.isAtTerminal || output.exit !== undefined || !isIdle(state.shell))
     return [state, output]
@@ -393,7 +398,7 @@ function turn(state: ShellState | null, input: ProgramInput, host: NodeHost): Tu
   return goOn(state, { type: 'go' }, host)
 }
 
-/** Lines that were typed while a program ran and did not read them are run now, and shown behind the prompt. */
+/** Runs type-ahead lines that the last command did not read, and echoes them after the prompt. */
 function withTyped([state, output]: Turned, host: NodeHost): Turned {
   const ahead = state?.interactive && output.exit === undefined ? typedAhead(state.shell) : undefined
   if (!state || !ahead) return [state, output]

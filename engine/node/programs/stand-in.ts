@@ -1,9 +1,9 @@
 /**
- * What runs in images of which nothing is modelled. It listens where its container says that somebody does, is well, and ends well where it is
- * expected to end: so what a guide installs comes up. Whoever looks closer is told what it is.
+ * The stand-in for images that kubefold does not model. It listens on the container's ports, passes probes, and exits
+ * successfully where completion is expected, so that third-party manifests become Ready. Its logs and responses state
+ * that it is a stand-in.
  *
- * Upstream: none; each of these images is a program of somebody
- * Left out: what it would do, but for being there.
+ * Left out: the behavior of the real program.
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
@@ -19,13 +19,13 @@ import type { NodeHost, NodeProgram } from './node-host.ts'
 
 const NOTHING = 'kubefold does not model what is in this image'
 
-/** A server that one asks for something else learns the same. */
+/** The response to every ordinary request. */
 export const standInAnswer = plain('kubefold runs a stand-in here, because it does not model this image\n')
 
 export const standInBanner = (ports: readonly number[]): string =>
   `${NOTHING}: a stand-in ${ports.length === 0 ? 'runs' : `listens on port ${ports.join(', ')}`}\n`
 
-/** Where somebody is to be found according to a container: its ports, and those that its probes ask. */
+/** The container's declared TCP ports and the ports of its probes. */
 function portsOf(container: Container): readonly number[] {
   const { livenessProbe, readinessProbe, startupProbe, ports = [] } = container
   const asked = [livenessProbe, readinessProbe, startupProbe].flatMap((probe) => {
@@ -36,7 +36,7 @@ function portsOf(container: Container): readonly number[] {
   return [...new Set([...named, ...asked])]
 }
 
-/** Of a container that names no port: where most servers are. */
+/** The ports used if the container declares none. */
 const USUAL = [80, 8080]
 
 function listensOn({ kernel, isListening }: NodeHost): readonly number[] {
@@ -48,7 +48,10 @@ function listensOn({ kernel, isListening }: NodeHost): readonly number[] {
   return wanted.filter((port) => !isListening(port))
 }
 
-/** Others wait for it to be done. */
+/**
+ * Whether the container must run to completion: a regular init container, or any container of a Pod that is not always
+ * restarted.
+ */
 const isToEnd = (pod: Pod, container: Container): boolean =>
   kindOf(pod, container.name) === 'init' ? !isSidecar(container) : pod.spec.restartPolicy !== 'Always'
 
@@ -60,7 +63,7 @@ function begin(host: NodeHost): ProgramOutput {
   return { listens, stdout: standInBanner(listens) }
 }
 
-/** A webhook lets everything pass; who writes an object is told that nobody acts upon it. */
+/** As an admission webhook, it allows every request and warns that no controller acts on the object. */
 function reviewed(request: HttpRequest): HttpResponse | undefined {
   if (!request.body.includes('"AdmissionReview"')) return undefined
   const { apiVersion, kind, request: asked } = JSON.parse(request.body) as Review
@@ -89,6 +92,8 @@ export const anyProgram: NodeProgram<null> = {
   },
 }
 
-/** A server of which nothing is modelled but that it runs, there or where its container says: whoever asks it learns that. */
+/**
+ * A stand-in that listens on `port`, or on the container's ports if it is 0, and identifies itself in every response.
+ */
 export const standIn = (port: number): NodeProgram<string> | NodeProgram<null> =>
   port === 0 ? anyProgram : listener(port, standInBanner([port]).trimEnd(), standInAnswer)

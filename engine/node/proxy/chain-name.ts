@@ -1,6 +1,5 @@
 /**
- * The names of kube-proxy's chains: a prefix and sixteen letters of a hash, the same on every machine and for ever,
- * so that one can find a Service's chain by hand.
+ * kube-proxy's iptables chain names: a prefix and a 16-character hash, identical to upstream's.
  *
  * Upstream: pkg/proxy/iptables/proxier.go
  */
@@ -17,7 +16,7 @@ export interface ServiceChains {
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
-/** The first sixteen letters of the base32 form of the SHA-256: eighty bits, or twenty hexadecimal digits. */
+/** The first 16 base32 characters (80 bits) of the SHA-256 hash. */
 export function hash(text: string): string {
   const digits = sha256(text).slice(0, 20)
   let letters = ''

@@ -1,4 +1,4 @@
-/** What a kube-proxy was told in its configuration when it started; and which one works on a machine. */
+/** The mode and IPVS scheduler that a machine's kube-proxy read from its configuration at startup. */
 import { visitSorted } from '../../std/sorted.ts'
 import { listenerOn } from '../kubelet/local-request.ts'
 import { recordIn } from '../kubelet/resting-pod.ts'
@@ -8,11 +8,11 @@ import type { ProxyNode, ProxyView } from './objects.ts'
 
 export interface ProxyChoice {
   readonly mode: ProxyMode
-  /** By which IPVS chooses an endpoint: `rr` takes turns. */
+  /** The IPVS scheduler, such as `rr` for round-robin. */
   readonly scheduler: string
 }
 
-/** The kube-proxy of a machine: how it works, and from what it has seen. */
+/** A machine's kube-proxy: its configuration and the objects that it has seen. */
 export interface Proxying extends ProxyChoice {
   readonly view: ProxyView
   readonly node: ProxyNode
@@ -22,7 +22,7 @@ const USUAL: ProxyChoice = { mode: 'iptables', scheduler: 'rr' }
 
 const wordAfter = (text: string, key: RegExp): string => key.exec(text)?.[1] ?? ''
 
-/** The two words of its configuration that matter here; empty where it says nothing. */
+/** Extracts `mode` and `ipvs.scheduler`. Each is empty if unset. */
 export const chosenIn = (configuration: string): { readonly mode: string; readonly scheduler: string } => ({
   mode: wordAfter(configuration, /^mode:[ \t]*["']?([^\s"'#]*)/m),
   scheduler: wordAfter(configuration, /^ipvs:\n(?:[ \t].*\n)*?[ \t]+scheduler:[ \t]*["']?([^\s"'#]*)/m),
@@ -30,7 +30,7 @@ export const chosenIn = (configuration: string): { readonly mode: string; readon
 
 const METRICS_PORT = 10_249
 
-/** By the Pods of a machine, for they change seldom between two looks. */
+/** Cached by the machine's Pod map, which rarely changes between lookups. */
 const stateOn = new WeakMap<object, string>()
 
 function readState(machine: Machine): string {
@@ -44,7 +44,7 @@ function readState(machine: Machine): string {
   return found
 }
 
-/** Where kube-proxy is no Pod, nobody has chosen anything; where it has just ended, its rules are the usual ones. */
+/** Defaults to iptables mode unless a kube-proxy Pod is running on the machine. */
 export function choiceOn(machine: Machine): ProxyChoice {
   if (!machine.bare) return USUAL
   const state = stateOn.get(machine.pods) ?? readState(machine)

@@ -1,6 +1,6 @@
 /**
- * Which endpoints of a Service's port this machine may send to. Traffic policies, hints of topology and endpoints
- * that are on their way out make the answer differ from machine to machine.
+ * Selects the endpoints of a Service port that this node may use, by traffic policy, topology hints and terminating
+ * state.
  *
  * Upstream: pkg/proxy/topology.go, pkg/proxy/endpointslicecache.go
  */
@@ -24,9 +24,11 @@ export interface UsableEndpoints {
   readonly cluster: readonly Endpoint[]
   /** For policy Local. */
   readonly local: readonly Endpoint[]
-  /** All that this machine may reach by one policy or the other. */
+  /** The union of `cluster` and `local`. */
   readonly reachable: readonly Endpoint[]
-  /** Whether any machine has one: without any the connection is refused, otherwise dropped here. */
+  /**
+   * Whether any node has an endpoint. If none does, connections are rejected; if only other nodes do, they are dropped.
+   */
   readonly any: boolean
 }
 
@@ -55,7 +57,7 @@ function endpointsOfSlice(slice: EndpointSlice, port: ServicePort, node: string)
   return (slice.endpoints ?? []).filter((e) => e.addresses.length > 0).map((e) => endpointOf(e, match.port!, node))
 }
 
-/** All endpoints of a port, in kube-proxy's order: by address and port as text. An address in two slices counts once. */
+/** All endpoints of a port, deduplicated and sorted as strings, as kube-proxy does. */
 export function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort, node: string): readonly Endpoint[] {
   const found = new Map<string, Endpoint>()
   for (const slice of slices) {
@@ -65,7 +67,10 @@ export function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort,
   return [...found.values()].sort(byKey)
 }
 
-/** Local policy for traffic from outside still needs all endpoints: pods asking the external address are short-circuited. */
+/**
+ * externalTrafficPolicy Local still needs all endpoints, because traffic from Pods to the external IP is
+ * short-circuited.
+ */
 export const usesCluster = (port: ServicePort): boolean => !port.internalLocal || isExternallyAccessible(port)
 
 export const usesLocal = (port: ServicePort): boolean =>
@@ -73,7 +78,7 @@ export const usesLocal = (port: ServicePort): boolean =>
 
 const isDraining = ({ ready, serving, terminating }: Endpoint): boolean => !ready && serving && terminating
 
-/** Hints count only if every ready endpoint has one and one of them is for here. */
+/** Hints apply only if every ready endpoint has one and at least one matches this node or zone. */
 function preferred(ready: readonly Endpoint[], { name, zone }: ProxyNode): readonly Endpoint[] {
   const forNode = ready.filter(({ nodes }) => nodes.includes(name))
   if (forNode.length > 0 && ready.every(({ nodes }) => nodes.length > 0)) return forNode

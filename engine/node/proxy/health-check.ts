@@ -1,6 +1,6 @@
 /**
- * The answer kube-proxy gives a load balancer that asks a node whether to send it traffic of a Service with policy
- * Local: yes, if one of its endpoints runs here.
+ * The healthCheckNodePort response, which tells a load balancer whether this node has local endpoints for a Service
+ * with externalTrafficPolicy Local.
  *
  * Upstream: pkg/proxy/healthcheck/service_health.go
  * Left out: an unhealthy proxy (serviceProxyHealthy is always true).
@@ -9,7 +9,6 @@ import { endpointsOf, usableEndpoints } from './endpoints.ts'
 import { type ProxyNode, type ProxyView, SERVICE_NAME_LABEL } from './objects.ts'
 import { servicePorts } from './service-port.ts'
 
-/** How many of a Service's endpoints run on this machine. */
 export function localEndpointCount({ services, endpointSlices }: ProxyView, key: string, node: ProxyNode): number {
   const service = services.find(({ metadata }) => `${metadata.namespace}/${metadata.name}` === key)
   if (!service) return 0
@@ -22,7 +21,7 @@ export function localEndpointCount({ services, endpointSlices }: ProxyView, key:
   return new Set(addresses).size
 }
 
-/** The whole HTTP answer, without its Date. */
+/** The complete HTTP response, without the Date header. */
 export function healthAnswer(view: ProxyView, key: string, node: ProxyNode): string {
   const count = localEndpointCount(view, key, node)
   const [namespace, name] = key.split('/')

@@ -1,11 +1,9 @@
 /**
- * kube-proxy: makes the addresses of Services work by writing rules into every machine's kernel. No packet ever
- * passes through it; it only keeps the rules in step with Services and EndpointSlices, which is why a Service goes on
- * working for a while after the proxy dies, with the endpoints of that moment.
+ * kube-proxy in iptables mode. It only programs rules from Services and EndpointSlices and forwards no packets itself,
+ * so Services keep working with stale endpoints after it stops.
  *
  * Upstream: pkg/proxy/iptables
- * Left out: partial syncs (the rules are a function of what the proxy knows, computed when someone looks); the order
- * of Services within KUBE-SERVICES, random upstream, is that of the proxy's view.
+ * Left out: partial syncs (rules are computed on demand); upstream's random order of Services in KUBE-SERVICES.
  */
 import { type Chains, comment, jump, MASQUERADE_MARK, type Match, type Rule, type Tables } from '../network/rule.ts'
 import { endpointsOf, usableEndpoints } from './endpoints.ts'
@@ -106,7 +104,7 @@ function computeRules(service: Service, slices: readonly EndpointSlice[], node: 
   )
 }
 
-/** The rules of one Service: remembered for as long as the Service and its slices are the same objects. */
+/** The rules of one Service, memoized on the Service and its slices. */
 function rulesOf(
   service: Service,
   slices: readonly EndpointSlice[],
@@ -153,10 +151,7 @@ function computeTables({ services, endpointSlices }: ProxyView, node: ProxyNode)
 
 const byView = new WeakMap<ProxyView, Map<string, readonly [ProxyNode, Tables]>>()
 
-/**
- * What kube-proxy has written on a machine, given what it knows. Nothing is computed until someone looks, and what
- * was computed is kept for as long as the view is the same object.
- */
+/** The rules that kube-proxy has programmed on a node. Computed lazily and memoized on the view. */
 export function iptablesRules(view: ProxyView, node: ProxyNode): Tables {
   const perNode = byView.get(view) ?? new Map<string, readonly [ProxyNode, Tables]>()
   byView.set(view, perNode)

@@ -1,10 +1,9 @@
 /**
- * What IPVS mode needs iptables for: to let packets in, and to give some of them the machine's own address on their way out.
+ * The iptables rules of IPVS mode, which handle filtering and masquerading.
  *
  * Upstream: pkg/proxy/ipvs/proxier.go, writeIptablesRules
- * Left out: a trace follows the rules of iptables mode, which send a packet to the same endpoints, and names those; that
- * ports of nodes are closed on 127.0.0.1, and that balancers' addresses may be closed to nodes; a ping of a Service's
- * address is lost and not refused.
+ * Left out: tracing these rules (a trace uses iptables mode's, which select the same endpoints); closing NodePorts on
+ * 127.0.0.1; blocking load balancer IPs for nodes; rejecting pings to a Service IP, which are lost instead.
  */
 import { parseCidr } from '../../std/ipv4.ts'
 import { type Chains, jump, type Rule, type Tables } from '../network/rule.ts'
@@ -26,7 +25,9 @@ const rejecting = (address: string): Rule => ({
 
 const computed = new WeakMap<Tables, Tables>()
 
-/** The machine has the Services' addresses itself: a port that none of them serves is refused and not silent. */
+/**
+ * The tables used for tracing. Service IPs are bound to the node, so an unknown port is rejected rather than dropped.
+ */
 export function ipvsTables(view: ProxyView, node: ProxyNode): Tables {
   const usual = iptablesRules(view, node)
   const known = computed.get(usual)
@@ -48,7 +49,7 @@ const note = (comment: string): string => `-m comment --comment "${comment}"`
 
 const set = (name: string, sides: string): string => `-m set --match-set ${name} ${sides}`
 
-/** A rule for a set that has something in it: its comment, the set, and what is done. */
+/** A rule that is written only if its ipset is not empty. */
 type ForSet = readonly [comment: string, name: string, sides: string, does: string, protocol?: string]
 
 const nodePort = (protocol: string): readonly ForSet[] => {
@@ -72,7 +73,7 @@ const EXTERNAL_LOCAL = 'Kubernetes service external ip + port with externalTraff
 const PORTALS = `${note('kubernetes service portals')} -j KUBE-SERVICES`
 const PROXY_FIREWALL = `${note('kube-proxy firewall rules')} -j KUBE-PROXY-FIREWALL`
 
-/** Whoever comes from another machine, or asks for an address that this one has, is let in. */
+/** Accepts traffic to external IPs that comes from another machine or goes to a local address. */
 const externally = (comment: string, name: string): readonly string[] => {
   const start = `${note(comment)} ${set(name, 'dst,dst')}`
   return [
@@ -164,7 +165,7 @@ const chainsOf = (texts: Texts): Chains =>
     Object.entries(texts).map(([chain, lines]) => [chain, lines.map((text): Rule => ({ matches: [], text }))]),
   )
 
-/** What `iptables-save` shows of it. */
+/** The rules as `iptables-save` shows them. */
 export function ipvsIptables(view: ProxyView, node: ProxyNode): Tables {
   const sets = ipSets(view, node, [node.address])
   const filled = new Set(sets.filter(({ entries }) => entries.length > 0).map(({ name }) => name))

@@ -1,9 +1,9 @@
 /**
- * kube-proxy in IPVS mode: the kernel balances by itself. Each address and port of a Service is a virtual server with the
- * endpoints behind it, and sets of addresses and ports spare one rule for each.
+ * kube-proxy in IPVS mode. Each Service address and port is a virtual server with the endpoints as real servers, and
+ * ipsets keep the number of iptables rules constant.
  *
  * Upstream: pkg/proxy/ipvs/proxier.go, ipset.go
- * Left out: endpoints that are only emptied, with weight 0, before they are gone.
+ * Left out: graceful termination of real servers with weight 0.
  */
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { type Endpoint, endpointsOf, type UsableEndpoints, usableEndpoints } from './endpoints.ts'
@@ -27,18 +27,16 @@ function served({ services, endpointSlices }: ProxyView, node: ProxyNode): reado
   })
 }
 
-// ---- virtual servers ----
-
 export interface VirtualServer {
   readonly address: string
   readonly port: number
   readonly protocol: string
-  /** For so many seconds a client stays with its endpoint. */
+  /** The session affinity timeout in seconds. */
   readonly persistent: number | undefined
   readonly endpoints: readonly Endpoint[]
 }
 
-/** A Local policy prefers endpoints here, but does without when there are none. */
+/** A Local policy uses local endpoints, and falls back to all if there are none. */
 const behind = ({ cluster, local }: UsableEndpoints, isLocal: boolean): readonly Endpoint[] =>
   isLocal && local.length > 0 ? local : cluster
 
@@ -47,7 +45,7 @@ const inOrder = (a: VirtualServer, b: VirtualServer): number =>
   parseIpv4(a.address)! - parseIpv4(b.address)! ||
   a.port - b.port
 
-/** As `ipvsadm` sorts them. Ports of nodes are served on every address that the machine has. */
+/** The virtual servers in `ipvsadm` order. NodePorts are served on every node address. */
 export function virtualServers(view: ProxyView, node: ProxyNode, own: readonly string[]): readonly VirtualServer[] {
   const servers = served(view, node).flatMap(({ port, usable }) => {
     const { protocol, affinitySeconds: persistent } = port
@@ -67,7 +65,7 @@ export function virtualServers(view: ProxyView, node: ProxyNode, own: readonly s
   return servers.sort(inOrder)
 }
 
-/** What the interface kube-ipvs0 carries, so that the kernel takes packets to Services for its own. */
+/** The addresses bound to kube-ipvs0, which make the kernel treat Service traffic as local. */
 export function boundAddresses({ services }: ProxyView, own: readonly string[]): readonly string[] {
   const ports = services.flatMap(servicePorts)
   const addresses = ports.flatMap(({ clusterIp, externalIps, loadBalancerIps }) => [
@@ -76,8 +74,6 @@ export function boundAddresses({ services }: ProxyView, own: readonly string[]):
   ])
   return [...new Set(addresses)]
 }
-
-// ---- sets ----
 
 export type SetType = 'bitmap:port' | 'hash:ip' | 'hash:ip,port' | 'hash:ip,port,ip' | 'hash:ip,port,net'
 
@@ -148,7 +144,7 @@ function entriesOf({ port, all }: Served, node: ProxyNode, own: readonly string[
   ]
 }
 
-/** All sets that there are, also those without an entry. */
+/** All ipsets, including empty ones. */
 export function ipSets(view: ProxyView, node: ProxyNode, own: readonly string[]): readonly IpSet[] {
   const entries = served(view, node).flatMap((one) => entriesOf(one, node, own))
   const bound = boundAddresses(view, own).map((address) => ['KUBE-IPVS-IPS', address] as const)

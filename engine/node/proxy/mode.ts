@@ -1,10 +1,9 @@
 /**
- * kube-proxy's `mode`: by which means of the kernel it makes Services work. What it decides is the same; how a packet
- * is looked up differs. It reads its configuration once, when it starts.
+ * Dispatches on kube-proxy's `mode`: iptables, IPVS or nftables. The mode is read once, at startup.
  *
  * Upstream: cmd/kube-proxy/app/server_linux.go, pkg/proxy/apis/config/validation
- * Left out: of its configuration all but the mode and the scheduler of IPVS; what one mode has written and the next one
- * leaves in the kernel until the machine starts anew.
+ * Left out: all configuration except the mode and the IPVS scheduler; stale rules that a previous mode leaves until
+ * reboot.
  */
 import type { Tables } from '../network/rule.ts'
 import { NO_TABLES } from '../network/tables.ts'
@@ -15,13 +14,13 @@ import type { ProxyNode, ProxyView } from './objects.ts'
 
 export type ProxyMode = 'iptables' | 'ipvs' | 'nftables'
 
-/** What the kernel of a machine has from kube-proxy, for a trace to follow. */
+/** kube-proxy's rules in the form that a trace evaluates. */
 export function proxyTables(mode: ProxyMode, view: ProxyView, node: ProxyNode): Tables {
   if (mode === 'nftables') return nftablesRules(view, node).tables
   return mode === 'ipvs' ? ipvsTables(view, node) : iptablesRules(view, node)
 }
 
-/** The part of it that `iptables-save` shows: nftables mode leaves iptables alone, IPVS needs it for little. */
+/** The rules that `iptables-save` shows: none in nftables mode, and few in IPVS mode. */
 export function iptablesShown(mode: ProxyMode, view: ProxyView, node: ProxyNode): Tables {
   if (mode === 'nftables') return NO_TABLES
   return mode === 'ipvs' ? ipvsIptables(view, node) : iptablesRules(view, node)

@@ -1,9 +1,8 @@
 /**
- * What one port of a Service adds to kube-proxy's nftables: elements of the maps that catch its packets, and the
- * chains that choose an endpoint.
+ * The nftables map elements and chains that kube-proxy generates for one Service port.
  *
  * Upstream: pkg/proxy/nftables/proxier.go
- * Left out: names of chains are not cut to the kernel's limit.
+ * Left out: truncating chain names to the kernel's limit.
  */
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { jump, MASQUERADE_MARK, type Match, type Range, type Rule, type Target } from '../network/rule.ts'
@@ -13,7 +12,7 @@ import type { NftChain, NftRule, NftSet } from './nft-table.ts'
 import type { ProxyNode } from './objects.ts'
 import { isExternallyAccessible, type ServicePort } from './service-port.ts'
 
-/** An element of a map, and the rule it stands for. */
+/** A map element and its equivalent rule. */
 export interface NftElement {
   readonly text: string
   readonly does: Rule
@@ -144,7 +143,7 @@ function firewallChain({ port, names, node }: Subject): NftChain {
   return { name: names.firewall, rules: [{ text, does }] }
 }
 
-/** A pod that asks itself must see another's address: only endpoints on this machine can be asked by themselves. */
+/** Masquerades hairpin traffic, which only local endpoints can produce. */
 function hairpins({ port, usable }: Subject): readonly NftElement[] {
   const { protocol } = port
   return usable.reachable
@@ -198,7 +197,7 @@ function externalChain(subject: Subject): NftChain {
   }
 }
 
-/** The draw among n, as one rule after the other that takes its share of what is left. */
+/** Expresses a uniform choice among n targets as rules with probabilities 1/n, 1/(n-1) and so on. */
 const shares = (targets: readonly Target[], protocol?: ServicePort['protocol']): readonly Rule[] =>
   targets.map((target, index) => {
     const left = targets.length - index

@@ -1,8 +1,8 @@
 /**
- * A table of nftables: sets, maps and chains, with the text `nft list table` prints. Each of its rules also says what
- * it does in the terms of `rule.ts`, so that a packet can be followed through it like through iptables.
+ * An nftables table and its `nft list table` output. Each rule also has an equivalent in the model of `rule.ts`, so
+ * that packets can be traced through it.
  *
- * Upstream: nft of netfilter.org, as far as kube-proxy uses it.
+ * Upstream: nft of netfilter.org, as far as kube-proxy uses it
  */
 import type { Chains, Hook, Rule, TableName, Tables } from '../network/rule.ts'
 
@@ -13,7 +13,10 @@ export interface NftRule {
 
 export interface NftChain {
   readonly name: string
-  /** `type nat hook prerouting priority dstnat; policy accept;`, and where a packet meets it. */
+  /**
+   * For a base chain: its declaration, such as `type nat hook prerouting priority dstnat; policy accept;`, and its
+   * hook.
+   */
   readonly base?: { readonly text: string; readonly table: TableName; readonly hook: Hook }
   readonly comment?: string
   readonly rules: readonly NftRule[]
@@ -35,7 +38,7 @@ export interface NftTable {
 const block = (head: string, lines: readonly string[]): string =>
   [`\t${head} {`, ...lines.map((line) => `\t\t${line}`), '\t}', ''].join('\n')
 
-/** Long elements go on under each other; two short ones fit a line. */
+/** Prints one concatenated element, or two simple ones, per line. */
 function elementLines(elements: readonly string[]): readonly string[] {
   if (elements.length === 0) return []
   const perLine = elements.every((element) => !element.includes(' ')) ? 2 : 1
@@ -54,13 +57,13 @@ const chainText = ({ name, base, comment, rules }: NftChain): string =>
     ...rules.map(({ text }) => text),
   ])
 
-/** What `nft list table ip kube-proxy` prints. The order of elements and of Services' chains is upstream's accident. */
+/** The output of `nft list table ip kube-proxy`. Upstream's order of elements and Service chains is arbitrary. */
 export const nftList = ({ comment, sets, chains }: NftTable): string =>
   `table ip kube-proxy {\n\tcomment "${comment}"\n${[...sets.map(setText), ...chains.map(chainText)].join('\n')}}\n`
 
 const worded = ({ text, does }: NftRule): readonly Rule[] => does.map((rule) => ({ ...rule, text }))
 
-/** The table as the kernel meets it: base chains at their hooks, the others by name. */
+/** Converts the table for tracing: base chains at their hooks, and the others by name. */
 export function nftTables({ chains }: NftTable): Tables {
   const others = Object.fromEntries(
     chains.filter(({ base }) => !base).map(({ name, rules }) => [name, rules.flatMap(worded)]),

@@ -1,11 +1,10 @@
 /**
- * kube-proxy in nftables mode: the same decisions as in iptables mode, but one lookup in a map for all Services instead
- * of one rule for each. It differs where it can be seen: node ports answer on the node's own address only, and what goes
- * to a ClusterIP that nobody has is dropped.
+ * kube-proxy in nftables mode, which dispatches all Services with one verdict map lookup. Unlike iptables mode, it
+ * serves NodePorts only on the node's primary address and drops traffic to unallocated ClusterIPs.
  *
  * Upstream: pkg/proxy/nftables
- * Left out: nodePortAddresses other than the node's own address; partial syncs, so a chain that is no longer needed
- * is gone at once, while upstream empties it and deletes it at its next sync.
+ * Left out: other nodePortAddresses; partial syncs (an unused chain disappears at once, whereas upstream flushes it and
+ * deletes it in the next sync).
  */
 import { parseCidr } from '../../std/ipv4.ts'
 import { jump, MASQUERADE_MARK, type Match, type Rule, type Tables } from '../network/rule.ts'
@@ -75,7 +74,7 @@ const NODE_PORT = 'ip daddr @nodeport-ips meta l4proto'
 
 const MARK_BITS = `0x0000${MASQUERADE_MARK.toString(16)}`
 
-/** Everything gathered from all ports. */
+/** The elements and chains of all Service ports. */
 type Gathered = { readonly [K in Exclude<keyof NftService, 'clusterIp'>]: NftService[K] } & {
   readonly clusterIps: readonly string[]
 }
@@ -234,7 +233,7 @@ export interface NftRules {
 
 const byView = new WeakMap<ProxyView, Map<string, readonly [ProxyNode, NftRules]>>()
 
-/** What kube-proxy in nftables mode has written on a machine: to be printed, and to be followed. */
+/** The rules that kube-proxy has programmed on a node, in forms for printing and for tracing. */
 export function nftablesRules(view: ProxyView, node: ProxyNode): NftRules {
   const perNode = byView.get(view) ?? new Map<string, readonly [ProxyNode, NftRules]>()
   byView.set(view, perNode)

@@ -1,6 +1,5 @@
 /**
- * What kube-proxy reads of the cluster: Services, EndpointSlices and its own Node. Only the fields that decide where
- * a packet goes are named here; the objects themselves have more.
+ * The fields of Services, EndpointSlices and the Node that kube-proxy reads.
  *
  * Upstream: k8s.io/api/core/v1, k8s.io/api/discovery/v1
  */
@@ -59,27 +58,26 @@ export interface EndpointSlice extends KubeObject {
 
 export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name'
 
-/** What this proxy knows of the cluster: its watches' last delivery. The lists are compared by identity. */
+/** kube-proxy's informer cache. The lists are compared by identity. */
 export interface ProxyView {
   readonly services: readonly Service[]
   readonly endpointSlices: readonly EndpointSlice[]
 }
 
-/** The machine a proxy writes rules for, and how it is configured. */
+/** The node that a kube-proxy runs on, and its configuration. */
 export interface ProxyNode {
   readonly name: string
-  /** The node's own address. */
   readonly address: string
   readonly zone?: string
   /** `clusterCIDR` of kube-proxy's configuration: traffic from elsewhere to a ClusterIP is masqueraded. */
   readonly clusterCidr?: string
-  /** The ranges ClusterIPs are given from: nftables mode drops what goes to an address that no Service has. */
+  /** The Service CIDRs. nftables mode drops traffic to unallocated addresses in them. */
   readonly serviceCidrs?: readonly string[]
   /** `iptables.masqueradeAll`. */
   readonly masqueradeAll?: boolean
 }
 
-/** A Node may be a new object without saying anything new. */
+/** Compares by value, because the object may be rebuilt without changes. */
 export const sameNode = (a: ProxyNode, b: ProxyNode): boolean =>
   a === b ||
   (a.address === b.address &&

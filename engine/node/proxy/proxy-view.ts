@@ -1,6 +1,6 @@
 /**
- * What kube-proxy has seen: a store as of the last delivery to it. As long as neither Services nor EndpointSlices
- * changed in it, the view is the same object, and so are the rules made of it.
+ * Builds kube-proxy's view from the store as of its last watch event. It is memoized on the Services and
+ * EndpointSlices, which keeps the derived rules cached too.
  */
 import { collectionOf, type Store } from '../../etcd/store.ts'
 import { sortedValues } from '../../std/sorted.ts'

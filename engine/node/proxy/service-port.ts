@@ -1,9 +1,8 @@
 /**
- * A port of a Service as kube-proxy sees it: every port of every Service is proxied on its own, under the name
- * `namespace/service:port`.
+ * kube-proxy's model of a Service port. Each port is proxied separately, under the name `namespace/service:port`.
  *
  * Upstream: pkg/proxy/serviceport.go
- * Left out: IPv6 and dual stack; spec.trafficDistribution is seen through the EndpointSlices' hints, as upstream does.
+ * Left out: IPv6 and dual stack.
  */
 import type { Protocol } from '../network/rule.ts'
 import type { Service, ServicePortSpec } from './objects.ts'
@@ -22,15 +21,15 @@ export interface ServicePort {
   readonly internalLocal: boolean
   readonly externalLocal: boolean
   readonly healthCheckNodePort: number
-  /** Undefined: any endpoint for every connection. */
+  /** The ClientIP session affinity timeout, or undefined without affinity. */
   readonly affinitySeconds: number | undefined
 }
 
-/** Headless Services and external names have no address of their own, so there is nothing to proxy. */
+/** Headless and ExternalName Services have no cluster IP to proxy. */
 export const isProxied = ({ spec }: Service): boolean =>
   spec.type !== 'ExternalName' && spec.clusterIP !== undefined && spec.clusterIP !== '' && spec.clusterIP !== 'None'
 
-/** From outside the cluster: by a port of the nodes, a load balancer's address or an external IP. */
+/** Whether the port has a NodePort, a load balancer IP or an external IP. */
 export const isExternallyAccessible = (port: ServicePort): boolean =>
   port.nodePort !== 0 || port.loadBalancerIps.length > 0 || port.externalIps.length > 0
 
@@ -41,7 +40,7 @@ const affinityOf = ({ spec }: Service): number | undefined =>
     ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? DEFAULT_AFFINITY_SECONDS)
     : undefined
 
-/** A balancer that is itself a proxy (ipMode) must be reached, not short-circuited. */
+/** Traffic to a load balancer with ipMode Proxy must reach it, so its IP is not intercepted. */
 const balancerIps = ({ status }: Service): readonly string[] =>
   (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, ipMode }) => (ip && ipMode !== 'Proxy' ? [ip] : []))
 

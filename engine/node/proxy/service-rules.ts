@@ -1,10 +1,9 @@
 /**
- * The rules for one port of a Service on one machine: which packets are caught (by ClusterIP, external IP, load
- * balancer address or node port), whether they are masqueraded, and among which endpoints the choice is. Without
- * endpoints the filter table refuses instead.
+ * The iptables rules for one Service port: capturing traffic to its ClusterIP, external IPs, load balancer IPs and
+ * NodePort, masquerading, and endpoint selection. Without endpoints, the filter table rejects the traffic.
  *
  * Upstream: pkg/proxy/iptables/proxier.go
- * Left out: nodePortAddresses (node ports answer on every address of the machine), localhostNodePorts: false.
+ * Left out: nodePortAddresses (NodePorts are served on every address), localhostNodePorts: false.
  */
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { type Chains, comment, jump, type Match, type Range, type Rule, type Target } from '../network/rule.ts'
@@ -18,13 +17,12 @@ export interface ServiceRules {
   readonly filter: Chains
 }
 
-/** All that the rules of a port are made from. */
 interface Subject {
   readonly port: ServicePort
   readonly usable: UsableEndpoints
   readonly node: ProxyNode
   readonly chains: ServiceChains
-  /** In clusters of more than a thousand endpoints kube-proxy saves the comments. */
+  /** kube-proxy omits comments in clusters with more than 1000 endpoints. */
   readonly terse: boolean
 }
 
@@ -45,7 +43,6 @@ function add(chains: Record<string, Rule[]>, chain: string, ...rules: readonly R
   else chains[chain] = [...rules]
 }
 
-/** A rule for packets to an address and port. */
 const towards = ({ protocol }: ServicePort, address: string, port: number, note: string, target: Target): Rule => ({
   destination: range(address),
   protocol,
@@ -62,7 +59,7 @@ const hasExternal = ({ port, usable }: Subject): boolean =>
 const usesFirewall = ({ port, usable }: Subject): boolean =>
   usable.any && port.loadBalancerIps.length > 0 && port.sourceRanges.length > 0
 
-/** Nobody anywhere: say so at once. Nobody here, by a Local policy: be silent, another machine may answer. */
+/** REJECT if the Service has no endpoints; DROP if a Local policy finds none on this node. */
 const refusal = ({ port, usable }: Subject): readonly [note: string, target: Target] =>
   usable.any
     ? [`${port.name} has no local endpoints`, { to: 'DROP' }]
@@ -76,7 +73,7 @@ function captureClusterIp(draft: Draft, subject: Subject): void {
   else add(draft.filter, 'KUBE-SERVICES', caught(...refusal(subject)))
 }
 
-/** External IPs and load balancer addresses are caught alike; `kind` is the word in the comment. */
+/** Captures external IPs or load balancer IPs. `kind` appears in the rule comment. */
 function captureAddresses(
   draft: Draft,
   subject: Subject,
@@ -125,7 +122,7 @@ function admitHealthChecks(draft: Draft, { port }: Subject): void {
   add(draft.filter, 'KUBE-NODEPORTS', { protocol: 'tcp', matches, target: { to: 'ACCEPT' } })
 }
 
-/** Traffic to the ClusterIP from outside the pods' range must come back this way, so its source is rewritten. */
+/** Masquerades ClusterIP traffic from outside the Pod CIDR, so that replies return through this node. */
 function masqueradeInternal(draft: Draft, subject: Subject): void {
   const { port, chains, node } = subject
   if (!hasInternal(subject)) return
@@ -135,7 +132,7 @@ function masqueradeInternal(draft: Draft, subject: Subject): void {
   else if (node.clusterCidr) add(draft.nat, chain, { source: { ...range(node.clusterCidr), not: true }, ...rule })
 }
 
-/** Under policy Local pods and the machine itself are short-circuited; only strangers are held to it. */
+/** externalTrafficPolicy Local applies only to external clients. Traffic from Pods and the node uses all endpoints. */
 function shortCircuit({ port, chains, node }: Subject): Rule[] {
   const note = (text: string) => comment(`${text} for ${port.name} external destinations`)
   const fromHere: Match = { match: 'addrtype', side: 'src', type: 'LOCAL' }
@@ -172,13 +169,13 @@ function firewallChain(draft: Draft, { port, chains, node }: Subject): void {
 
 const note = ({ terse }: Subject, text: string): Match[] => (terse ? [] : [comment(text)])
 
-/** One in `left`: kept as the kernel keeps it, in parts of 2^31, from the ten digits kube-proxy writes. */
+/** A match with probability 1/n, rounded to ten digits as kube-proxy writes it and stored as a fraction of 2^31. */
 const oneIn = (left: number): Match => ({
   match: 'statistic',
   share: Math.round(Number((1 / left).toFixed(10)) * 0x80000000),
 })
 
-/** First those who were here before go where they went, then each rule takes its share of the rest. */
+/** Writes the session affinity rules, and then the rules that pick an endpoint at random. */
 function spread(draft: Draft, subject: Subject, chain: string, endpoints: readonly Endpoint[]): void {
   const { port } = subject
   const rule = (endpoint: Endpoint, ...more: readonly Match[]): Rule => ({
@@ -197,7 +194,7 @@ function spread(draft: Draft, subject: Subject, chain: string, endpoints: readon
   add(draft.nat, chain, ...endpoints.map((endpoint, index) => rule(endpoint, ...share(index))))
 }
 
-/** A pod that asks itself through its Service must see another's address, hence the mark. */
+/** Writes an endpoint's chain, which marks hairpin traffic for masquerading and applies DNAT. */
 function endpointRules(draft: Draft, subject: Subject, endpoint: Endpoint): void {
   const { port } = subject
   const { protocol } = port

@@ -1,4 +1,4 @@
-/** Which EndpointSlices belong to a Service: those that carry its name as a label. */
+/** Finds a Service's EndpointSlices by their service-name label. */
 import { grouped } from '../../std/grouped.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from './objects.ts'
 
@@ -14,6 +14,6 @@ function byService(slices: readonly EndpointSlice[]): ReadonlyMap<string, readon
   return found
 }
 
-/** The slices of one Service among all; all are sorted once for the same list. */
+/** The slices of one Service. The grouping is memoized on the list. */
 export const slicesOf = (slices: readonly EndpointSlice[], { metadata }: Service): readonly EndpointSlice[] =>
   byService(slices).get(`${metadata.namespace}/${metadata.name}`) ?? NONE

@@ -1,4 +1,4 @@
-/** Images on a machine's disk: fetched once, then shared by every container that uses them. */
+/** The images on a machine. Each is pulled once and shared by all containers that use it. */
 
 import type { RegistryImage } from '../../images/registry/image-content.ts'
 import type { ImageReference } from '../../images/registry/image-reference.ts'
@@ -10,13 +10,12 @@ export interface ImageOnDisk {
   readonly repository: string
   /** `docker.io/library/nginx@sha256:…` */
   readonly imageId: string
-  /** `docker.io/library/nginx:1.27`, in the order in which they came. */
+  /** Names such as `docker.io/library/nginx:1.27`, in the order in which they were added. */
   readonly names: readonly string[]
   readonly sizeBytes: number
   readonly content: RegistryImage
 }
 
-/** Whether any of an image's names is this one. */
 function findNamed(images: Sorted<ImageOnDisk>, name: string): ImageOnDisk | undefined {
   let found: ImageOnDisk | undefined
   visitSorted(images, (image) => {
@@ -29,7 +28,7 @@ function findNamed(images: Sorted<ImageOnDisk>, name: string): ImageOnDisk | und
 export const imageOnDisk = (images: Sorted<ImageOnDisk>, reference: ImageReference): ImageOnDisk | undefined =>
   reference.digest === undefined ? findNamed(images, reference.name) : getSorted(images, reference.digest)
 
-/** Machines that fetched the same under the same name have one and the same. */
+/** Interned, so that machines that pulled the same image share one object. */
 const fetched = rememberedWhile((content: RegistryImage, name: string): ImageOnDisk => {
   const { digest, sizeBytes, repository } = content
   return { digest, repository, imageId: `${repository}@${digest}`, names: [name], sizeBytes, content }
@@ -41,7 +40,7 @@ export function withImage(images: Sorted<ImageOnDisk>, content: RegistryImage, n
   return setSorted(images, content.digest, old ? { ...old, names: [...old.names, name] } : fetched(content, name))
 }
 
-/** As the Node's status lists them: the largest first, at most fifty. */
+/** The images for the Node status: the 50 largest, in descending size. */
 export const imagesBySize = (images: Sorted<ImageOnDisk>): readonly ImageOnDisk[] =>
   sortedValues(images)
     .sort((one, other) => other.sizeBytes - one.sizeBytes)
@@ -49,6 +48,6 @@ export const imagesBySize = (images: Sorted<ImageOnDisk>): readonly ImageOnDisk[
 
 const digestIn = rememberedByText((imageId) => imageId.slice(imageId.indexOf('@') + 1))
 
-/** The image a container was made of, by what its status calls the image id. */
+/** Finds an image by the imageID of a container status. */
 export const imageOf = (images: Sorted<ImageOnDisk>, imageId: string): ImageOnDisk | undefined =>
   getSorted(images, digestIn(imageId))

@@ -1,6 +1,6 @@
 /**
- * A running program: the state it is in, what it has printed, which ports it serves, and when it wants to go on. A container has one
- * process of its own; an exec probe, a hook and a `kubectl exec` are further processes in the same container.
+ * A running process: its program state, output, ports and timer. A container has one main process; exec probes, hooks
+ * and `kubectl exec` add more.
  */
 
 import type { Service } from '../../api/types.generated.ts'
@@ -16,7 +16,7 @@ export type ProcessPurpose =
 
 export type Environment = readonly (readonly [name: string, value: string])[]
 
-/** What a container is born with: what its spec says, as it was said then, and the Services that there were. */
+/** A container's initial environment: the variables from its spec and the Services that existed when it started. */
 export interface Inheritance {
   readonly own: Environment
   readonly services: readonly Service[]
@@ -26,11 +26,11 @@ export interface Process {
   readonly id: string
   readonly container: string
   readonly purpose: ProcessPurpose
-  /** A key of the catalogue of programs. */
+  /** A key in the program catalog. */
   readonly program: string
   readonly argv: readonly string[]
   readonly environment: Environment
-  /** Of a container's first process: later ones are born with the same. */
+  /** The initial environment, set on the main process and reused by later ones. */
   readonly inheritance?: Inheritance
   readonly workingDirectory: string
   readonly state: unknown
@@ -41,18 +41,18 @@ export interface Process {
   readonly milliCpu?: number
   /** Why a stand-in is not ready: the dependency that it cannot reach. */
   readonly unmetNeed?: string
-  /** Printed so far; the container's log, for its first process. */
+  /** The output so far. For the main process, this is the container log. */
   readonly output: Output
-  /** What it does depends on what time it is. */
+  /** Whether the program has read the clock. */
   readonly askedTime?: boolean
-  /** Of a server that others than its kubelet have asked. */
+  /** Counts of requests served, excluding the kubelet's. */
   readonly answered?: Answered
-  /** Decided already, told the world a moment later. */
+  /** The exit code, set shortly before the exit takes effect. */
   readonly exiting?: number
   readonly killedBy?: SignalName | 'OOM'
 }
 
-/** How many requests were answered in a period that began then, in the one before, and ever. */
+/** Request counts: `now` in the period starting at `since`, `before` in the previous period, and `all` in total. */
 export interface Answered {
   readonly since: Millis
   readonly now: number
@@ -60,10 +60,10 @@ export interface Answered {
   readonly all: number
 }
 
-/** The container's own layer over its image: what it wrote outside volumes. */
+/** The writable layers of containers, by container ID. */
 export type Layers = Readonly<Record<string, Files>>
 
-/** Lines that were printed, oldest first, in pieces that are shared between versions. */
+/** Output chunks, oldest first. They are shared between versions of the state. */
 export interface Output {
   readonly pieces: readonly OutputPiece[]
   readonly length: number
@@ -77,7 +77,7 @@ export interface OutputPiece {
 
 export const NO_OUTPUT: Output = { pieces: [], length: 0 }
 
-/** A log file is rotated at 10 MiB; here the oldest pieces go when there are too many. */
+/** Stands in for log rotation: the oldest half is dropped at this limit. */
 const MOST_PIECES = 2000
 
 export function printed(output: Output, at: Millis, stream: 'stdout' | 'stderr', text: string | undefined): Output {
@@ -86,7 +86,7 @@ export function printed(output: Output, at: Millis, stream: 'stdout' | 'stderr',
   return { pieces: [...kept, { at, stream, text }], length: output.length + text.length }
 }
 
-/** As if it had all been printed at one instant. */
+/** Sets the timestamp of every chunk. */
 export const withTime = ({ pieces, length }: Output, at: Millis): Output =>
   pieces.length === 0 ? NO_OUTPUT : { pieces: pieces.map((piece) => ({ ...piece, at })), length }
 

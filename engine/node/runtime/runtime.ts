@@ -1,10 +1,9 @@
 /**
- * The container runtime's records, as the kubelet asks for them over the Container Runtime Interface: for each pod its
- * sandboxes (the pause container that holds the network namespace) and containers, with their states. The kubelet never
- * looks at these directly but at what it last listed, which is an older pointer to the same data.
+ * The container runtime's state, as exposed through the Container Runtime Interface (CRI): each Pod's sandboxes and
+ * containers. The kubelet acts on the snapshot from its last PLEG relist rather than on the live state.
  *
- * Upstream: staging/src/k8s.io/cri-api/pkg/apis/runtime/v1, containerd's CRI plugin.
- * Left out: attach, checkpoint, port-forward streams (the network room answers those).
+ * Upstream: staging/src/k8s.io/cri-api/pkg/apis/runtime/v1, containerd's CRI plugin
+ * Left out: checkpointing.
  */
 
 import type { SignalName } from '../../images/program.ts'
@@ -15,11 +14,11 @@ import type { Millis } from '../../std/time.ts'
 import type { Process } from './process.ts'
 
 export interface Sandbox {
-  /** How many came before it; no pod has two at once. */
+  /** The number of earlier sandboxes. A Pod has only one at a time. */
   readonly attempt: number
   readonly ready: boolean
   readonly createdAt: Millis
-  /** '' on the host's network. */
+  /** Empty with hostNetwork. */
   readonly ip: string
 }
 
@@ -29,10 +28,10 @@ export interface ContainerRecord {
   readonly id: string
   readonly name: string
   readonly kind: ContainerKind
-  /** How many containers of this name came before it: the restart count. */
+  /** The restart count. */
   readonly attempt: number
   readonly state: 'created' | 'running' | 'exited'
-  /** As the spec named it when this was created: another name now is a change of the container's definition. */
+  /** The image in the spec at creation. If the spec's differs, the container is restarted. */
   readonly image: string
   readonly imageName: string
   readonly imageDigest: string
@@ -59,8 +58,8 @@ export interface PodRuntime {
 export const NO_RUNTIME: PodRuntime = { sandboxes: [], containers: [] }
 
 /**
- * What runs in the containers of a pod, in the order in which it began; a container's first process has the container's id. A list, for
- * there are few, and a record whose keys nobody else has is dear.
+ * A Pod's processes in start order. A main process has its container's ID. This is a list because there are few, and
+ * objects with unique keys are expensive in V8.
  */
 export type Processes = readonly Process[]
 
@@ -69,7 +68,7 @@ export const NO_PROCESSES: Processes = []
 export const processById = (processes: Processes, id: string): Process | undefined =>
   processes.find((instance) => instance.id === id)
 
-/** With this process, in the place of the one with its id. */
+/** Adds a process, or replaces the one with the same ID. */
 export function withProcess(processes: Processes, instance: Process): Processes {
   if (processes.length === 0) return [instance]
   const index = processes.findIndex(({ id }) => id === instance.id)
@@ -82,11 +81,10 @@ export const withoutProcess = (processes: Processes, gone: string): Processes =>
 export const containerById = (runtime: PodRuntime, id: string): ContainerRecord | undefined =>
   runtime.containers.find((container) => container.id === id)
 
-/** How a status names it. */
+/** The containerID as stored in the Pod status. */
 export const toldId = ({ id, attempt }: ContainerRecord): string =>
   attempt === 0 ? FIRST_CONTAINER : `containerd://${id}`
 
-/** The newest container of a name. */
 export const latestContainer = (runtime: PodRuntime, name: string): ContainerRecord | undefined =>
   runtime.containers.find((container) => container.name === name)
 
@@ -104,7 +102,7 @@ export const withSandbox = (runtime: PodRuntime, sandbox: Sandbox): PodRuntime =
   return { sandboxes: [sandbox, ...sandboxes], containers }
 }
 
-/** Whether a listing would show a difference: identities and states, nothing finer. */
+/** Whether a relist would see no change. Compares sandboxes and containers by identity. */
 export function looksTheSame(one: PodRuntime, other: PodRuntime): boolean {
   if (one === other) return true
   if (one.sandboxes.length !== other.sandboxes.length || one.containers.length !== other.containers.length) return false

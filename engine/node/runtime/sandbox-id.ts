@@ -1,4 +1,4 @@
-/** What the runtime calls a Pod's sandbox: in its lists, in its files, and in what it says when there is none. */
+/** The ID of a Pod sandbox, derived from the Pod's UID and the attempt. */
 import type { Pod } from '../../api/types.generated.ts'
 import { hexId } from '../../std/hex-id.ts'
 import type { Turn } from '../turn.ts'

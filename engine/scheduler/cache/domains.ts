@@ -1,6 +1,6 @@
 /**
- * A label of nodes divides them into domains: zones, racks, single machines. Domains are numbered, so that rules about
- * them count in plain lists.
+ * Topology domains: a node label partitions nodes into zones, racks or hosts. Domains are numbered so that plugins can
+ * count in typed arrays.
  */
 import { type Sorted, visitSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
@@ -9,11 +9,10 @@ import type { NodeFacts } from './node-facts.ts'
 export const NO_DOMAIN = -1
 
 export interface Domains {
-  /** The number of each node's domain, by slot; NO_DOMAIN for nodes without the label. */
+  /** The domain index of each node, by slot. NO_DOMAIN for nodes without the label. */
   readonly bySlot: Int32Array
-  /** How many there are. */
   readonly count: number
-  /** Some node has not got the label. */
+  /** Whether any node lacks the label. */
   readonly incomplete: boolean
 }
 
@@ -42,10 +41,10 @@ function divide(facts: Facts, label: string): Domains {
   return { bySlot, count: numbers.size, incomplete }
 }
 
-/** How the nodes that were looked at last are divided by each label. */
+/** Cached domains by topology key, for the most recent set of nodes. */
 let last: { readonly facts: Facts; readonly byLabel: Map<string, Domains> } | undefined
 
-/** Nodes often have news, of an image or of a taint, and hardly ever other labels. */
+/** Node updates often change images or taints but rarely labels, so the cache usually survives them. */
 function areLabelledAlike(before: Facts, after: Facts): boolean {
   let alike = true
   visitDifferences(before, after, (_, was, is) => {

@@ -1,24 +1,24 @@
 /**
- * What a Pod is to the node it is on and to other Pods. All Pods of a template leave the same one, so a node keeps no more of a Pod than
- * its name and a pointer. Rules between Pods (spread, affinity) ask how many Pods of some description are where: they are answered for
- * crowds of Pods that look the same, not for a hundred thousand Pods.
+ * The scheduler cache's view of a Pod: its resource usage, labels, affinity and priority. Pods from one template share
+ * one record, so a node stores only a key and a pointer per Pod. Topology spread and affinity count groups of identical
+ * Pods instead of individual Pods.
  */
 import type { Labels } from '../../api/selector.ts'
 import { rememberedForAlike } from '../alike.ts'
 import type { Affinity, Pod } from '../objects.ts'
 import { type Load, loadOf } from './load.ts'
 
-/** What others see of a Pod. */
+/** The fields of a Pod that other Pods' constraints match against. */
 export interface Looks {
   readonly namespace: string
   readonly labels: Labels
-  /** It is being deleted: spreading does not count it any more. */
+  /** The Pod is terminating, so topology spread ignores it. */
   readonly leaving: boolean
   readonly podAffinity?: Affinity['podAffinity']
   readonly podAntiAffinity?: Affinity['podAntiAffinity']
 }
 
-/** The same for Pods that look the same. */
+/** Equal for Pods with equal attributes. */
 export type CrowdKey = string
 
 export interface Footprint {
@@ -57,7 +57,6 @@ export const footprintOf = rememberedForAlike((pod): Footprint => {
   return { load: loadOf(pod), crowd: crowdOf(looks), looks, priority: pod.spec.priority ?? 0 }
 })
 
-/** It wants others near or away. */
 export const isChoosy = ({ looks }: Footprint): boolean =>
   looks.podAffinity !== undefined || looks.podAntiAffinity !== undefined
 

@@ -1,6 +1,6 @@
 /**
- * What a Pod takes of the node it is on. It is computed when the Pod is placed and kept with the placement, so that
- * exactly the same is given back when the Pod goes.
+ * The resources and host ports that a Pod uses on its node. They are stored with the placement, so removing the Pod
+ * subtracts exactly what was added.
  */
 import { rememberedForAlike } from '../alike.ts'
 import { type Amounts, amountsOf } from '../amounts.ts'
@@ -15,7 +15,7 @@ export interface HostPort {
 
 export interface Load {
   readonly requests: Amounts
-  /** With 100m and 200 MiB for containers that ask for nothing. */
+  /** Upstream's NonZeroRequested: containers without requests count as 100m and 200 MiB. */
   readonly counted: Amounts
   readonly ports: readonly HostPort[]
 }
@@ -31,7 +31,7 @@ function portsOfContainer(container: Container): readonly HostPort[] {
 
 const NONE: readonly Container[] = []
 
-/** Host ports of the containers and of the sidecars, which hold theirs as long as the Pod lives. */
+/** Host ports of regular and sidecar containers, which hold them for the lifetime of the Pod. */
 function hostPorts({ spec }: Pod): readonly HostPort[] {
   const sidecars = (spec.initContainers ?? NONE).filter((container) => container.restartPolicy === 'Always')
   const lasting = sidecars.length > 0 ? [...sidecars, ...spec.containers] : spec.containers
@@ -40,7 +40,7 @@ function hostPorts({ spec }: Pod): readonly HostPort[] {
 
 export interface Demand {
   readonly load: Load
-  /** What the Pod counts for while nodes are compared for it. */
+  /** The requests used when scoring nodes for this Pod. */
   readonly scored: Amounts
 }
 

@@ -1,6 +1,6 @@
 /**
- * What matters of a Node to the scheduler. A heartbeat changes none of it, and then these facts stay the very same
- * object: nothing that was computed from them is computed again, and no waiting Pod is woken.
+ * The fields of a Node that affect scheduling. A heartbeat changes none of them, so the record stays reference-equal,
+ * caches stay valid and no Pod is requeued.
  *
  * Upstream: pkg/scheduler/framework/types.go (NodeInfo)
  */
@@ -15,7 +15,7 @@ export interface NodeFacts {
   readonly unschedulable: boolean
   readonly allocatable: Amounts
   readonly allowedPods: number
-  /** Bytes of each image on the node, by each of its names. */
+  /** Image size in bytes, by image name. */
   readonly images: Readonly<Record<string, number>>
   readonly features: readonly string[]
 }
@@ -41,7 +41,7 @@ function readFacts(node: Node): NodeFacts {
   }
 }
 
-/** The facts of a node, keeping of the old ones what did not change. */
+/** Builds the record, reusing the unchanged fields of the previous one. */
 export function nodeFacts(node: Node, before?: NodeFacts): NodeFacts {
   const now: Record<string, unknown> = { ...readFacts(node) }
   if (!before) return now as unknown as NodeFacts

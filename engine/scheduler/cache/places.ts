@@ -1,7 +1,6 @@
 /**
- * The nodes of a snapshot side by side, for going through hundreds of them for each Pod. A place is the same object as
- * long as neither the node nor what is on it changed, so what was found out about a place holds until it is told to
- * have changed.
+ * The nodes of a snapshot as a flat array, for fast iteration. An entry stays reference-equal until the node or its
+ * Pods change, so per-node results can be cached until the change log lists the slot.
  */
 import type { Sorted } from '../../std/sorted.ts'
 import { getSorted } from '../../std/sorted.ts'
@@ -15,12 +14,12 @@ export interface Place {
   readonly usage: Usage
 }
 
-/** Places by slot; nothing where no node is. */
+/** Indexed by slot. Free slots are undefined. */
 export type Places = readonly (Place | undefined)[]
 
 /**
- * Slots whose places have changed, one after another. Who remembers something about places reads on from where he was;
- * when another list is begun, he has missed something.
+ * An append-only log of changed slots. Each consumer keeps its own offset, and must recompute everything when the array
+ * is replaced.
  */
 export type Changes = readonly number[]
 
@@ -36,7 +35,7 @@ interface Copy {
   changes: number[]
 }
 
-/** The copy that was made last, brought up to date for each snapshot: successive snapshots differ in a node or two. */
+/** The most recent list, updated incrementally because successive snapshots differ in few nodes. */
 let last: Copy | undefined
 
 const MOST_CHANGES = 100_000
@@ -59,7 +58,7 @@ function bringUpToDate(copy: Copy, snapshot: Snapshot): void {
 
 const EMPTY: Sorted<never, number> = { height: 0, size: 0, keys: [], values: [] }
 
-/** Valid until it is called with another snapshot. */
+/** The result is valid until the next call with a different snapshot. */
 export function placesOf(snapshot: Snapshot): { readonly places: Places; readonly changes: Changes } {
   last ??= { facts: EMPTY, usage: EMPTY, places: [], changes: [] }
   if (last.facts !== snapshot.facts || last.usage !== snapshot.usage) bringUpToDate(last, snapshot)

@@ -1,10 +1,9 @@
 /**
- * All that the scheduler knows of nodes and of the Pods on them, including the Pods it has placed but not yet heard of.
- * A decision reads one snapshot and nothing else of the cluster's Pods and Nodes. It is a value: preemption tries
- * things out on copies.
+ * The scheduler cache: all nodes and the Pods on them, including assumed Pods. A scheduling cycle reads Pods and Nodes
+ * from one snapshot. Snapshots are immutable, so preemption can simulate on copies.
  *
  * Upstream: pkg/scheduler/backend/cache
- * Left out: forgetting an assumed Pod after a while; an assumption lasts until the API server has answered.
+ * Left out: expiry of assumed Pods. A Pod stays assumed until the API server responds.
  */
 import type { Key } from '../../api/object.ts'
 import {
@@ -24,36 +23,35 @@ import { type HostPort, type Load, NO_PORTS } from './load.ts'
 import type { NodeFacts } from './node-facts.ts'
 import { withNode, withoutNode, type Zones, zoneName } from './zones.ts'
 
-/** The Pods on a node, and what they take together. */
+/** The Pods on a node and their total resource usage. */
 export interface Usage {
   readonly requests: Amounts
   readonly counted: Amounts
   readonly ports: readonly HostPort[]
   readonly pods: readonly Key[]
-  /** Those of the Pods, in the same order. */
+  /** Parallel to `pods`. */
   readonly footprints: readonly Footprint[]
 }
 
-/** Where a Pod is. */
 interface Whereabouts {
   readonly node: string
   readonly footprint: Footprint
 }
 
-/** A crowd that wants others near or away. */
+/** A group of identical Pods with Pod affinity or anti-affinity. */
 interface Choosy {
   readonly looks: Looks
   readonly pods: number
 }
 
-/** On how many nodes an image is, and how large it was where it was first seen. */
+/** The number of nodes that have an image, and its size on the first node that reported it. */
 export interface ImageSpread {
   readonly size: number
   readonly nodes: number
 }
 
 export interface Snapshot {
-  /** The slot of each node, by name. Slots of removed nodes are used again. */
+  /** The slot of each node, by name. Slots of removed nodes are reused. */
   readonly slots: Sorted<number>
   readonly freeSlots: readonly number[]
   readonly nextSlot: number
@@ -61,11 +59,11 @@ export interface Snapshot {
   readonly usage: Sorted<Usage, number>
   readonly zones: Zones
   readonly images: Sorted<ImageSpread>
-  /** Pods that this scheduler has placed, and the API server has not told of yet. */
+  /** Pods that this scheduler has placed, but whose binding the informer has not delivered yet. */
   readonly assumed: Sorted<Whereabouts>
-  /** Pods whose node is not known (yet, or any more). */
+  /** Pods bound to a node that is not in the cache. */
   readonly strays: Sorted<Whereabouts>
-  /** Most clusters have none. */
+  /** Pods with Pod affinity or anti-affinity. */
   readonly choosy: Sorted<Choosy, CrowdKey>
 }
 
@@ -89,9 +87,7 @@ export const factsOfNode = (snapshot: Snapshot, name: string): NodeFacts | undef
   return slot === undefined ? undefined : getSorted(snapshot.facts, slot)
 }
 
-// ---- what is different ----
-
-/** The last change of what is on a node: one Pod came, or went. */
+/** The most recent usage change: one Pod added or removed. */
 interface Step {
   readonly from: Snapshot['usage']
   readonly to: Snapshot['usage']
@@ -115,7 +111,7 @@ function withUsage(
   return to
 }
 
-/** Tells what is different on the nodes of two snapshots. Whoever follows them one by one is told without a search. */
+/** Visits the nodes whose usage differs between two snapshots. Consecutive snapshots need no diff. */
 export function visitUsage(
   from: Snapshot['usage'],
   to: Snapshot['usage'],
@@ -128,7 +124,7 @@ export function visitUsage(
 
 const NOBODY: readonly Footprint[] = []
 
-/** Newcomers stand at the end of a node's list, so what comes first in both is mostly all there was. */
+/** New Pods are appended, so the common prefix usually covers the whole old list. */
 function visitList(before: readonly Footprint[], after: readonly Footprint[], slot: number, visit: VisitMove): void {
   let same = 0
   while (same < before.length && before[same] === after[same]) same++
@@ -138,7 +134,7 @@ function visitList(before: readonly Footprint[], after: readonly Footprint[], sl
 
 export type VisitMove = (footprint: Footprint, slot: number, sign: 1 | -1) => void
 
-/** Tells the same Pod by Pod: who came to a node, and who went. */
+/** Visits each Pod added (+1) or removed (-1) between two snapshots. */
 export function visitMoves(from: Snapshot['usage'], to: Snapshot['usage'], visit: VisitMove): void {
   if (last?.from === from && last.to === to) visit(last.footprint, last.slot, last.sign)
   else
@@ -147,9 +143,7 @@ export function visitMoves(from: Snapshot['usage'], to: Snapshot['usage'], visit
     )
 }
 
-// ---- pods on nodes ----
-
-/** The last one takes the place of the one that goes; the order decides between equally important victims. */
+/** Removes by swapping in the last item, as upstream does. The order breaks ties between preemption victims. */
 function without<T>(list: readonly T[], index: number): readonly T[] {
   const left = list.slice(0, -1)
   if (index < left.length) left[index] = list[list.length - 1]!
@@ -165,7 +159,7 @@ function withoutPorts(ports: readonly HostPort[], gone: readonly HostPort[]): re
   return left
 }
 
-/** Made to measure: a list that grows has room to spare, and these are kept. */
+/** Allocates the exact size, because these arrays are long-lived and `push` over-allocates. */
 const withLast = <T>(list: readonly T[], item: T): readonly T[] => inserted(list, list.length, item)
 
 function loaded(usage: Usage, key: Key, footprint: Footprint): Usage {
@@ -198,8 +192,8 @@ function countChoosy(choosy: Snapshot['choosy'], footprint: Footprint, sign: 1 |
 }
 
 /**
- * Records that a Pod is on a node that it was not on before; on an unknown node it waits among the strays. `assumed`: who is known to be
- * there by assumption alone, when that changes too.
+ * Adds a Pod to a node, or to `strays` if the node is unknown. Pass `assumed` to update the assumed Pods in the same
+ * copy.
  */
 export function place(
   snapshot: Snapshot,
@@ -233,11 +227,10 @@ export function displace(snapshot: Snapshot, key: Key, node: string): Snapshot {
   }
 }
 
-/** The Pod is counted as being there before the API server tells of it. */
+/** Counts the Pod on the node before the binding is confirmed. */
 export const assume = (snapshot: Snapshot, key: Key, node: string, footprint: Footprint, slot?: number): Snapshot =>
   place(snapshot, key, node, footprint, setSorted(snapshot.assumed, key, { node, footprint }), slot)
 
-/** Takes back what was assumed of a Pod. */
 export function unassume(snapshot: Snapshot, key: Key): Snapshot {
   const assumed = getSorted(snapshot.assumed, key)
   if (!assumed) return snapshot
@@ -251,7 +244,7 @@ function footprintAt({ slots, usage, strays }: Snapshot, key: Key, node: string)
   return footprints[pods.lastIndexOf(key)]
 }
 
-/** The API server confirms what was assumed, or tells of a change: nothing moves if nothing that matters did. */
+/** Confirms an assumed Pod or applies a Pod update. Usage is untouched if no relevant field changed. */
 export function confirm(snapshot: Snapshot, key: Key, pod: Pod): Snapshot {
   const node = pod.spec.nodeName!
   const footprint = footprintOf(pod)
@@ -263,8 +256,6 @@ export function confirm(snapshot: Snapshot, key: Key, pod: Pod): Snapshot {
   if (known && sameFootprint(known, footprint)) return snapshot
   return place(known ? displace(snapshot, key, node) : snapshot, key, node, footprint)
 }
-
-// ---- nodes ----
 
 type Images = NodeFacts['images']
 
@@ -278,7 +269,7 @@ function countImages(spread: Sorted<ImageSpread>, images: Images, sign: 1 | -1):
   return spread
 }
 
-/** Pods that were told of before their node was. */
+/** Adds the Pods that were observed before their node. */
 function gatherStrays(snapshot: Snapshot, name: string): Snapshot {
   for (const [key, { node, footprint }] of sortedEntries(snapshot.strays)) {
     if (node !== name) continue
@@ -319,7 +310,7 @@ export function changeNode(snapshot: Snapshot, before: NodeFacts, after: NodeFac
   }
 }
 
-/** The Pods of a node that is gone are strays until they are deleted, or until it is back. */
+/** The Pods of a removed node stay in `strays` until they are deleted or the node returns. */
 export function removeNode(snapshot: Snapshot, name: string): Snapshot {
   const slot = getSorted(snapshot.slots, name)
   if (slot === undefined) return snapshot

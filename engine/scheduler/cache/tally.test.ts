@@ -6,7 +6,7 @@ import { type Description, plainTallies, rememberingTallies } from './tally.ts'
 
 const NODES = ['one', 'two', 'three']
 
-/** More than are remembered. */
+/** More selectors than the cache holds. */
 const APPS = Array.from({ length: 700 }, (_, app) => `app-${app}`)
 
 const metadata = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: '' })

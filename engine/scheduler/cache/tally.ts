@@ -1,7 +1,6 @@
 /**
- * How many Pods of some description are on each node, and in each domain of nodes. The plain way is to look at all Pods
- * each time. The other way remembers every answer and only follows what changed since; a property test compares the
- * two.
+ * Counts matching Pods per node and per topology domain. The reference implementation scans all Pods; the cached one
+ * updates its counts incrementally. A property test compares the two.
  */
 import { emptySorted, type Sorted, visitSorted } from '../../std/sorted.ts'
 import { domainsOf, NO_DOMAIN } from './domains.ts'
@@ -9,15 +8,15 @@ import type { CrowdKey, Footprint, Looks } from './footprint.ts'
 import type { NodeFacts } from './node-facts.ts'
 import { type Snapshot, type Usage, visitMoves } from './snapshot.ts'
 
-/** A description of Pods. Descriptions with the same text must describe the same Pods. */
+/** A Pod predicate. `text` is its cache key: equal keys must match the same Pods. */
 export interface Description {
   readonly text: string
   readonly fits: (looks: Looks, key: CrowdKey) => boolean
-  /** A label that all of them have, as `name=value`: nobody else is asked whether he fits. */
+  /** A label that every matching Pod has, as `name=value`. Only Pods with this label are tested. */
   readonly label?: string
 }
 
-/** A choice of nodes. Choices with the same text must choose the same nodes. */
+/** A node predicate. `text` is its cache key: equal keys must match the same nodes. */
 export interface Choice {
   readonly text: string
   readonly has: (facts: NodeFacts) => boolean
@@ -26,9 +25,9 @@ export interface Choice {
 export const EVERY_NODE: Choice = { text: '', has: () => true }
 
 export interface Totals {
-  /** Pods on the chosen nodes of each domain, by its number; NOT_CHOSEN where no node of it is. */
+  /** Pods on the selected nodes, by domain index. NOT_CHOSEN for a domain without a selected node. */
   readonly byDomain: Int32Array
-  /** How many domains have a chosen node. */
+  /** The number of domains with a selected node. */
   readonly domains: number
   readonly sum: number
 }
@@ -43,14 +42,14 @@ export interface Tally {
   readonly totals: (label: string, choice: Choice) => Totals
 }
 
-/** Valid for the snapshot it was made for, until tallies are made for another. */
+/** Valid until counters are requested for another snapshot. */
 export type Tallies = (description: Description) => Tally
 
 type Facts = Sorted<NodeFacts, number>
 
 interface GrowingTotals {
   readonly byDomain: Int32Array
-  /** The number of each chosen node's domain, by slot. */
+  /** The domain index of each selected node, by slot. */
   readonly domainOf: Int32Array
   readonly domains: number
   sum: number
@@ -84,8 +83,6 @@ function countDomains(facts: Facts, label: string, choice: Choice, bySlot: Count
   return totals
 }
 
-// ---- the plain way ----
-
 function countPods({ usage, nextSlot }: Snapshot, { fits }: Description): Counts {
   const bySlot = new Int32Array(nextSlot)
   visitSorted(usage, ({ footprints }, slot) => {
@@ -102,36 +99,34 @@ export const plainTallies =
     return { bySlot, totals: (label, choice) => countDomains(snapshot.facts, label, choice, bySlot) }
   }
 
-// ---- the remembering way ----
-
 interface KnownTotals extends GrowingTotals {
   readonly facts: Facts
 }
 
-/** A tally that goes on counting. */
+/** A counter that is updated incrementally. */
 interface Known {
   readonly description: Description
   bySlot: Int32Array
   readonly totals: Map<string, KnownTotals>
-  /** In which round of the census it was last asked for. */
+  /** The index generation in which it was last used. */
   askedIn: number
 }
 
-/** Pods that look the same, and the tallies that count them. */
+/** Pods with identical attributes, and the counters that match them. */
 interface Crowd {
   readonly key: CrowdKey
   readonly looks: Looks
-  /** Where each of them is. */
+  /** The node slot of each Pod. */
   readonly slots: number[]
   readonly tallies: Set<Known>
 }
 
-/** Everybody on the nodes of the snapshot that was looked at last. Successive snapshots differ in a Pod or two. */
+/** All Pods of the most recent snapshot. Successive snapshots differ in few Pods. */
 const census = { round: 0, usage: emptySorted<Usage, number>(), crowds: new Map<CrowdKey, Crowd>() }
 
 const known = new Map<string, Known>()
 
-/** Crowds that have a label, and tallies that count nobody without it. */
+/** The Pod groups that have a label, and the counters that require it. */
 interface Circle {
   readonly crowds: Set<Crowd>
   readonly tallies: Set<Known>
@@ -139,7 +134,7 @@ interface Circle {
 
 const circles = new Map<string, Circle>()
 
-/** In this circle are all crowds, and the tallies that may count any of them. */
+/** The bucket of all groups, and of the counters that require no label. */
 const EVERYBODY = ''
 
 function circleOf(label: string): Circle {
@@ -181,17 +176,14 @@ function forgetCrowd(gone: Crowd): void {
   }
 }
 
-/** With some room for nodes to come. */
+/** Leaves spare capacity for new nodes. */
 function grown(counts: Int32Array, size: number): Int32Array {
   const more = new Int32Array(Math.ceil(size * 1.25))
   more.set(counts)
   return more
 }
 
-/**
- * Totals of other nodes than today's are followed too: each is a sum over the counts by slot, so it is right again when
- * its nodes come back.
- */
+/** Totals cached for other node sets are updated too, so they are still correct if that node set returns. */
 function count(tally: Known, slot: number, pods: number): void {
   if (slot >= tally.bySlot.length) tally.bySlot = grown(tally.bySlot, slot + 1)
   tally.bySlot[slot]! += pods
@@ -225,7 +217,10 @@ const MOST_REMEMBERED = 300
 
 const NO_COUNTS: Counts = new Int32Array(0)
 
-/** Its counts are free for another, unless somebody still reads them. Engines clear the whole heap when many such lists were made. */
+/**
+ * Evicts the oldest counter and returns its buffer for reuse, unless it is still in use. Allocating many typed arrays
+ * triggers full garbage collections.
+ */
 function forgetOldest(): Counts {
   const [text, oldest] = known.entries().next().value!
   const { label = EVERYBODY } = oldest.description

@@ -1,6 +1,6 @@
 /**
- * In which order nodes are looked at: one of each zone in turn, so that a search which stops early has seen all zones.
- * Zones and nodes stand in the order in which the scheduler got to know them.
+ * The order in which nodes are evaluated: round-robin across zones, so a search that stops early still covers every
+ * zone. Zones and nodes keep their insertion order.
  *
  * Upstream: pkg/scheduler/backend/cache/node_tree.go
  */
@@ -16,11 +16,11 @@ export type Zones = readonly Zone[]
 
 type Labels = NodeFacts['labels']
 
-/** The names that these labels had before they were settled still come first. */
+/** The deprecated beta labels take precedence. */
 const labelled = (labels: Labels, what: 'region' | 'zone'): string =>
   labels[`failure-domain.beta.kubernetes.io/${what}`] ?? labels[`topology.kubernetes.io/${what}`] ?? ''
 
-/** Region and zone together; nodes without either are one more zone. */
+/** The key combines region and zone. Nodes with neither label form one zone. */
 export function zoneName(labels: Labels): string {
   const region = labelled(labels, 'region')
   const zone = labelled(labels, 'zone')
@@ -48,7 +48,7 @@ function roundRobin(zones: Zones): Int32Array {
 
 const known = new WeakMap<Zones, Int32Array>()
 
-/** The slots of all nodes, in the order of the search. */
+/** The slots of all nodes, in search order. */
 export function searchOrder(zones: Zones): Int32Array {
   const remembered = known.get(zones)
   if (remembered) return remembered

@@ -1,10 +1,10 @@
 /**
- * What a scheduler's extenders are asked, and how their answers are read: each of its questions is a POST to a web server that somebody runs
- * beside it. Names of fields are read in upper and lower case alike, as Go does.
+ * The HTTP client for scheduler extenders: builds filter, prioritize, bind and preempt requests and decodes the
+ * responses. Field names are case-insensitive, as in Go.
  *
  * Upstream: pkg/scheduler/extender.go, staging/src/k8s.io/kube-scheduler/extender/v1/types.go
- * Left out: which authority signed an extender's certificate. Calls take no time, but who would think for longer than is waited for does not
- * answer.
+ * Left out: verification of the extender's certificate. Calls take no simulated time, but an extender slower than the
+ * timeout fails.
  */
 import type { KubeObject } from '../../api/object.ts'
 import { parseDuration } from '../../std/duration.ts'
@@ -22,7 +22,7 @@ export interface ExtenderQuestion {
 
 export type ExtenderAnswer = { readonly code: number; readonly body: string } | { readonly problem: string }
 
-/** Takes the question to whoever answers at that address. */
+/** Sends the request over the simulated network. */
 export type Call = (question: ExtenderQuestion) => ExtenderAnswer
 
 export const hasFailed = (value: object): value is Failed => 'error' in value
@@ -42,7 +42,7 @@ const inLowerCase = (fields: object): Fields =>
 const goKind = (value: unknown): string =>
   Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
 
-/** As a value of one of upstream's types, which are lists or have fields. */
+/** Decodes the body as the named Go type, a slice or a struct. */
 function readAs(type: string, body: string): object | Failed {
   if (body.trim() === '') return { error: 'EOF' }
   const read = parseJson(body)
@@ -63,14 +63,14 @@ function send(extender: Extender, verb: string, type: string, args: object, call
 const wants = ({ resources }: Pod['spec']['containers'][number], resource: string): boolean =>
   resources?.requests?.[resource] !== undefined || resources?.limits?.[resource] !== undefined
 
-/** Whether it has to do with such a Pod. */
+/** Whether the Pod requests a resource that the extender manages. */
 export const isInterested = ({ managedResources = [] }: Extender, { spec }: Pod): boolean =>
   managedResources.length === 0 ||
   [...spec.containers, ...(spec.initContainers ?? [])].some((container) =>
     managedResources.some(({ name }) => wants(container, name)),
   )
 
-/** Some of it is told of nodes alone, or of all that is known of them. */
+/** Builds ExtenderArgs, with node names or full Node objects. */
 const about = ({ nodeCacheCapable }: Extender, pod: Pod, nodes: readonly KubeObject[]): object =>
   nodeCacheCapable
     ? { Pod: pod, Nodes: null, NodeNames: nodes.map(({ metadata }) => metadata.name) }
@@ -79,7 +79,7 @@ const about = ({ nodeCacheCapable }: Extender, pod: Pod, nodes: readonly KubeObj
 type Reasons = Readonly<Record<string, string>>
 
 export interface Sifted {
-  /** The nodes that are left, in the order in which the extender names them. */
+  /** The feasible nodes, in the extender's order. */
   readonly names: readonly string[]
   readonly failed: Reasons
   readonly unresolvable: Reasons
@@ -93,7 +93,6 @@ function namesIn({ nodeCacheCapable }: Extender, { nodenames, nodes }: Fields): 
   return items.map(({ metadata }) => metadata.name)
 }
 
-/** Which of these nodes are left for the Pod. */
 export function askToFilter(extender: Extender, pod: Pod, nodes: readonly KubeObject[], call: Call): Sifted | Failed {
   const names = nodes.map(({ metadata }) => metadata.name)
   if (!extender.filterVerb) return { names, failed: NOTHING, unresolvable: NOTHING }
@@ -117,14 +116,14 @@ export interface Opinion {
   readonly extender: string
   readonly node: string
   readonly score: number
-  /** What that counts beside the points of plugins. */
+  /** The score, weighted and scaled to the range of plugin scores. */
   readonly points: number
 }
 
-/** Extenders give up to 10 points, plugins up to 100. */
+/** Extender scores go up to 10, plugin scores up to 100. */
 const SCALE = 10
 
-/** What it thinks of each of these nodes. Who cannot say has no opinion. */
+/** A failed call contributes no scores. */
 export function askToPrioritize(
   extender: Extender,
   pod: Pod,
@@ -147,7 +146,7 @@ export function askToPrioritize(
   })
 }
 
-/** Why it did not bind the Pod; undefined if it did. */
+/** Returns the error message, or undefined on success. */
 export function askToBind(extender: Extender, { metadata }: Pod, node: string, call: Call): string | undefined {
   const { name, namespace = '', uid } = metadata
   const args = { PodName: name, PodNamespace: namespace, PodUID: uid, Node: node }
@@ -156,7 +155,6 @@ export function askToBind(extender: Extender, { metadata }: Pod, node: string, c
   return (inLowerCase(answer)['error'] as string | undefined) || undefined
 }
 
-/** Who would have to leave a node. */
 export interface Victims {
   readonly pods: readonly KubeObject[]
   readonly violations: number
@@ -167,7 +165,7 @@ export interface Spared {
   readonly violations: number
 }
 
-/** Of the nodes where others could be made to leave, those that remain, and who would have to leave there. */
+/** Returns the preemption candidates that the extender accepts, with their victims. */
 export function askToPreempt(
   extender: Extender,
   pod: Pod,

@@ -1,9 +1,10 @@
 /**
- * One attempt to place one Pod where others have a say: extenders sift the nodes that plugins have left, and give them points; where there are
- * none, a Pod just like the one before may take the next node of its ranking.
+ * `schedulePod` for a configured scheduler. Extenders filter and score the nodes that passed the plugins. Without
+ * extenders, a Pod with the same signature as the previous one may take the next node of its ranking (opportunistic
+ * batching).
  *
  * Upstream: pkg/scheduler/schedule_one.go (findNodesThatPassExtenders, prioritizeNodes)
- * Left out: a node that an extender names and was not asked about.
+ * Left out: nodes in an extender's response that were not in the request.
  */
 
 import type { KubeObject } from '../../api/object.ts'
@@ -41,7 +42,7 @@ import {
 } from './asking-extenders.ts'
 import { emptied, isFresh, type Ranking, signatureOf } from './ranking.ts'
 
-/** Who is asked, and what the Pod before has left. */
+/** The extenders, and the previous Pod's node ranking. */
 export interface Consulted {
   readonly extenders: readonly Extender[]
   readonly call: Call
@@ -52,10 +53,10 @@ export interface Consulted {
 export interface ConsultedFit extends Fit {
   readonly found: Found
   readonly opinions: readonly Opinion[]
-  /** The cluster as plugins saw it when they gave points. */
+  /** The cluster as the Score plugins saw it. */
   readonly seen: Cluster
   readonly ranking: Ranking | undefined
-  /** The node that the Pod before has left for this one, whether it was taken or not. */
+  /** The node hint from the previous Pod's ranking, whether or not it was used. */
   readonly hinted?: string
 }
 
@@ -66,12 +67,10 @@ interface Trial extends Consulted {
   readonly signature: string | undefined
 }
 
-// ---- sifting ----
-
 interface Left {
   readonly slots: readonly number[]
   readonly refusals: ReadonlyMap<number, Verdict>
-  /** Somebody has told of the nodes anew, and nobody knows any more what runs on them. */
+  /** An extender returned full Node objects, so the Pods and images on them are lost, as upstream. */
   readonly isBare: boolean
 }
 
@@ -88,7 +87,7 @@ function refusalBy({ failed, unresolvable: never }: Sifted, name: string): Verdi
   return { plugin: EXTENDER, refusal }
 }
 
-/** What the extenders leave of nodes, one after the other. */
+/** Runs each extender's filter in order. */
 function sift({ extenders, call, cluster, incoming }: Trial, slots: readonly number[]): Left | Failed {
   const refusals = new Map<number, Verdict>()
   let [left, isBare] = [slots, false]
@@ -108,8 +107,6 @@ function sift({ extenders, call, cluster, incoming }: Trial, slots: readonly num
   return { slots: left, refusals, isBare }
 }
 
-// ---- choosing ----
-
 const bare = ({ slot, facts }: Place): Place => ({ slot, facts: { ...facts, images: {} }, usage: UNUSED })
 
 const withBarePlaces = (cluster: Cluster): Cluster => ({
@@ -117,7 +114,10 @@ const withBarePlaces = (cluster: Cluster): Cluster => ({
   places: cluster.places.map((place) => place && bare(place)),
 })
 
-/** Plugins and extenders together. Where extenders have a say chance decides between equals: scores are whole numbers, and a draw is less. */
+/**
+ * Sums plugin and extender scores. With extenders, ties are broken at random by adding a fraction to the integer
+ * scores.
+ */
 function totalsOf(
   { situation, incoming }: Trial,
   seen: Cluster,
@@ -135,7 +135,7 @@ function totalsOf(
   return totals
 }
 
-/** A single node is not even scored. */
+/** A single feasible node is not scored. */
 function choose(trial: Trial, { slots, isBare }: Left, evaluated: number, start: number): ConsultedFit {
   const { situation, incoming, extenders, call, signature } = trial
   const seen = isBare ? withBarePlaces(trial.cluster) : trial.cluster
@@ -153,16 +153,14 @@ function choose(trial: Trial, { slots, isBare }: Left, evaluated: number, start:
   return { fits: true, node, slot: slots[best!]!, start, found, opinions, seen, ranking }
 }
 
-// ---- the node that is looked at first ----
-
-/** The next best node, if the Pod before has filled the one that it took. */
+/** Returns the next node of the ranking, if the previous Pod filled its node. */
 function nextBest({ ranking, signature, cluster, situation }: Trial, verdict: Judge['verdict']): string | undefined {
   if (!ranking || !isFresh(ranking, signature, situation.view.now)) return undefined
   const taken = getSorted(cluster.snapshot.slots, ranking.taken)
   return taken !== undefined && verdict(taken) ? ranking.nodes[0] : undefined
 }
 
-/** A node that is promised to the Pod, or that the one before has left for it. */
+/** Tries the nominated or hinted node. */
 function firstChoice(trial: Trial, hinted: string | undefined, verdict: Judge['verdict']): ConsultedFit | undefined {
   const { incoming, cluster, situation, ranking } = trial
   const name = incoming.pod.status?.nominatedNodeName || hinted
@@ -173,8 +171,6 @@ function firstChoice(trial: Trial, hinted: string | undefined, verdict: Judge['v
   const fit = choose(trial, left, 1, situation.start)
   return hinted ? { ...fit, ranking: { ...ranking!, nodes: ranking!.nodes.slice(1), taken: name! } } : fit
 }
-
-// ---- all of it ----
 
 const wentWrong = (start: number, error: string): Outcome => ({
   fits: false,

@@ -1,8 +1,9 @@
 /**
- * The profiles that a scheduler's configuration file describes: several schedulers in one program, each with its own choice of plugins,
- * weights and settings.
+ * Builds scheduling profiles from a KubeSchedulerConfiguration. Each profile has its own plugins, weights and plugin
+ * arguments.
  *
- * Upstream: pkg/scheduler/apis/config/v1/default_plugins.go, pkg/scheduler/framework/runtime/framework.go, pkg/scheduler/scheduler.go
+ * Upstream: pkg/scheduler/apis/config/v1/default_plugins.go, pkg/scheduler/framework/runtime/framework.go,
+ * pkg/scheduler/scheduler.go
  */
 import { seconds } from '../../std/time.ts'
 import type { Configuration, PluginChoice, PluginSet, ProfileConfiguration } from '../configuration.ts'
@@ -23,7 +24,7 @@ import type { BackoffLimits } from '../queue.ts'
 const switchedOff = ({ disabled = [] }: PluginSet, name: string): boolean =>
   disabled.some((choice) => choice.name === '*' || choice.name === name)
 
-/** The rows that stand when a set of choices was made, each with its weight. */
+/** Applies a plugin set's `enabled` and `disabled` lists to the defaults. */
 function chosen(standing: readonly PluginChoice[], set: PluginSet = {}): readonly PluginChoice[] {
   const enabled = set.enabled ?? []
   const kept = standing.filter(({ name }) => !switchedOff(set, name))
@@ -34,7 +35,7 @@ function chosen(standing: readonly PluginChoice[], set: PluginSet = {}): readonl
 const weightOf = ({ name, weight }: PluginChoice): number =>
   weight || DEFAULT.find((row) => row.name === name)?.weight || 1
 
-/** Resources that only extenders watch over: the scheduler itself does not mind whether a node has them. */
+/** Resources marked `ignoredByScheduler`, which NodeResourcesFit does not check. */
 const leftToExtenders = ({ extenders = [] }: Configuration): readonly string[] =>
   extenders.flatMap(({ managedResources = [] }) =>
     managedResources.flatMap(({ name, ignoredByScheduler }) => (ignoredByScheduler ? name : [])),
@@ -47,7 +48,7 @@ function settingsOf(configuration: Configuration, { pluginConfig = [] }: Profile
   return { ...args, ignoredResources: [...ignoredResources, ...leftToExtenders(configuration)] }
 }
 
-/** Why an extender has refused a node nobody knows, so whatever happens may be of help. */
+/** The scheduler cannot know why an extender rejected a node, so any event requeues the Pod. */
 const EXTENDERS: AnyPlugin = { name: EXTENDER, looksAt: 'cluster', wakes: () => true, wakesFor: () => true }
 
 function makeProfile(configuration: Configuration, profile: ProfileConfiguration): Profile {

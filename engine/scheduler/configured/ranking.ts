@@ -1,6 +1,7 @@
 /**
- * A Pod just like the one before need not have all nodes looked at again: if that one has filled its node, the next best is as good as it was
- * a moment ago. With the default profile this never happens, as its soft spreading makes no two Pods equal.
+ * Opportunistic batching. If the previous Pod had the same signature and filled its node, the next Pod takes the next
+ * node of the same ranking. It never applies to the default profile, whose default topology spread constraints make
+ * Pods unsignable.
  *
  * Upstream: pkg/scheduler/framework/runtime/batch.go; SignPod of the plugins
  */
@@ -11,13 +12,13 @@ import type { Pod } from '../objects.ts'
 import type { PodTopologySpreadArgs } from '../plugins/pod-topology-spread.ts'
 import type { Profile } from '../profile.ts'
 
-/** What the Pod before has left. */
+/** The node ranking from the previous scheduling cycle. */
 export interface Ranking {
   readonly signature: string
-  /** Names, the best first. */
+  /** Node names, highest score first. */
   readonly nodes: readonly string[]
   readonly since: Millis
-  /** The node that it took. */
+  /** The node that the previous Pod was assigned to. */
   readonly taken: string
 }
 
@@ -26,7 +27,7 @@ const LONGEST: Millis = seconds(0.5)
 export const isFresh = ({ signature, since }: Ranking, wanted: string | undefined, now: Millis): boolean =>
   signature === wanted && now - since <= LONGEST
 
-/** Of a file in a volume it does not matter what is in it. */
+/** ConfigMap and Secret volumes do not affect scheduling. */
 const volumesOf = ({ spec }: Pod): string =>
   JSON.stringify((spec.volumes ?? []).filter((volume) => !('configMap' in volume) && !('secret' in volume)))
 
@@ -38,7 +39,7 @@ const isSpread = ({ scorers, filters }: Profile, { pluginConfig = [] }: ProfileC
   return args?.defaultingType !== 'List' || (args.defaultConstraints?.length ?? 0) > 0
 }
 
-/** The same text for Pods that are welcome on the same nodes; undefined for those that mind where others are. */
+/** Equal for Pods that fit the same nodes. Undefined for Pods whose placement depends on other Pods. */
 export function signatureOf(
   profile: Profile,
   configuration: ProfileConfiguration,
@@ -50,7 +51,7 @@ export function signatureOf(
   return `${profile.schedulerName};${signature};${JSON.stringify(pod.metadata.labels ?? {})};${volumesOf(pod)}`
 }
 
-/** Places in the order in which a heap of these scores is emptied: `best` (best.ts) is the first of them. */
+/** Returns indexes in the order in which they pop off a max-heap. The first is the one that `selectHost` returns. */
 export function emptied(scores: ArrayLike<number>): readonly number[] {
   const heap = Array.from(scores, (_, place) => place)
   const better = (one: number, other: number): boolean => scores[heap[one]!]! > scores[heap[other]!]!

@@ -1,9 +1,9 @@
 /**
- * The scheduler where its configuration lets others have a say: beside what the plain one does it asks extenders, and remembers what one Pod
- * has left for the next.
+ * Wraps the default scheduler with extender calls and keeps the batching state between Pods.
  *
- * Upstream: pkg/scheduler/schedule_one.go (extendersBinding), pkg/scheduler/framework/preemption/preemption.go (callExtenders)
- * Left out: a Pod that an extender has refused is not tried again because the status of some other Pod has changed.
+ * Upstream: pkg/scheduler/schedule_one.go (extendersBinding), pkg/scheduler/framework/preemption/preemption.go
+ * (callExtenders)
+ * Left out: requeueing a Pod that an extender rejected when another Pod's status changes.
  */
 
 import type { AtClient, ClientFact } from '../../client/component.ts'
@@ -26,7 +26,7 @@ import { type Consulted, type ConsultedFit, consult } from './consulting.ts'
 
 type Step = readonly [Scheduler, Orders]
 
-/** Those that the scheduler can do without come last. */
+/** Ignorable extenders run last. */
 export const inTheirOrder = ({ extenders = [] }: Configuration): readonly Extender[] => [
   ...extenders.filter(({ ignorable }) => !ignorable),
   ...extenders.filter(({ ignorable }) => ignorable),
@@ -40,9 +40,7 @@ export function consultedFor({ configuration = {}, ranking }: Scheduler, { spec 
   return { extenders: inTheirOrder(configuration), call, configuration: settings ?? NO_SETTINGS, ranking }
 }
 
-// ---- others may have to leave ----
-
-/** A candidate as an extender sees it. */
+/** Converts an extender's MetaVictims to a preemption candidate. */
 function candidateFor(
   { snapshot, view }: Situation,
   extender: Extender,
@@ -93,11 +91,9 @@ const spare =
     return left
   }
 
-// ---- others may bind ----
-
 type Binding = { readonly target: { readonly name: string } }
 
-/** Undefined: nobody else binds such a Pod. */
+/** Returns undefined if no extender binds the Pod. */
 function bindThrough(slice: Scheduler, key: string, node: string, at: AtClient, call: Call): Step | undefined {
   const pod = at.view.get<Pod>('pods', key)
   if (!pod) return undefined
@@ -110,7 +106,7 @@ function bindThrough(slice: Scheduler, key: string, node: string, at: AtClient, 
   return undefined
 }
 
-/** Bindings that extenders make are no longer ordered: they have been made, or were refused. */
+/** Replaces each binding request that an extender handles with the effects of its result. */
 export function throughBinders([slice, orders]: Step, at: AtClient, call: Call): Step {
   let next = slice
   const left = orders.flatMap((order) => {
@@ -123,8 +119,6 @@ export function throughBinders([slice, orders]: Step, at: AtClient, call: Call):
   })
   return next.queue === slice.queue ? [next, left] : withAlarms([next, left], '', at.now)
 }
-
-// ---- all of it ----
 
 function withRanking({ ranking: _, ...slice }: Scheduler, ranking: ConsultedFit['ranking']): Scheduler {
   return ranking ? { ...slice, ranking } : slice

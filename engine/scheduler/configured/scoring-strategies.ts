@@ -1,5 +1,5 @@
 /**
- * What a configuration may want of a node's fullness: the emptier the better, the fuller the better, or along a curve that one draws.
+ * The scoring strategies of NodeResourcesFit: LeastAllocated, MostAllocated and RequestedToCapacityRatio.
  *
  * Upstream:
  * pkg/scheduler/framework/plugins/noderesources/{least_allocated,most_allocated,requested_to_capacity_ratio}.go
@@ -26,7 +26,7 @@ export interface ScoringStrategy {
 
 const mostAllocated: Rating = (requested, capacity) => Math.trunc((Math.min(requested, capacity) * 100) / capacity)
 
-/** Curves are drawn from 0 to 10 and read from 0 to 100. */
+/** Shape scores range from 0 to 10, node scores from 0 to 100. */
 const CURVE_SCALE = 10
 
 function onCurve(shape: readonly CurvePoint[], utilization: number): number {

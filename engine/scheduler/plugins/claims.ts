@@ -1,4 +1,4 @@
-/** The claims that a Pod makes by its volumes, and what is known of them. */
+/** Looks up the PersistentVolumeClaims of a Pod, and their volumes and StorageClasses. */
 import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
@@ -14,9 +14,9 @@ export const volumesOf = (pod: KubeObject): readonly Volume[] => (pod as Pod).sp
 
 export interface NamedClaim {
   readonly name: string
-  /** Undefined when it is not there. */
+  /** Undefined if the claim does not exist. */
   readonly claim: PersistentVolumeClaim | undefined
-  /** It is made for the Pod, and goes with it. */
+  /** The claim belongs to a generic ephemeral volume. */
   readonly isEphemeral: boolean
 }
 
@@ -36,7 +36,7 @@ export const classOf = (view: View, { spec }: PersistentVolumeClaim): StorageCla
 export const volumeOf = (view: View, { spec }: PersistentVolumeClaim): PersistentVolume | undefined =>
   view.get<PersistentVolume>(VOLUMES, spec?.volumeName ?? '')
 
-/** Whether something happened to a claim that the Pod makes; `named`: by a claim's name, not by a template. */
+/** Whether the event concerns one of the Pod's claims. `named` excludes ephemeral volumes. */
 export function isOfClaim({ of, after }: News, pod: KnownPod, named = false): boolean {
   if (of !== 'PersistentVolumeClaim' || !after) return false
   const { metadata } = after as KubeObject

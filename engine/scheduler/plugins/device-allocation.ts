@@ -1,6 +1,6 @@
 /**
- * Choosing devices for claims: for each request the first ones that match, are free, and get on with the others of their claim. Where that leads
- * nowhere, other ones are tried.
+ * The DRA structured allocator. For each request it picks the first free devices that match the selectors and the
+ * claim's constraints, and backtracks on failure.
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/structured
  */
@@ -28,11 +28,9 @@ import { devicesIn, type Item, type Nearby, nearbyOf, poolmates, type Stock } fr
 
 export type Allocation = AllocationResult
 
-// ---- requests ----
-
 type Wanted = ExactDeviceRequest | DeviceSubRequest
 
-/** One way to serve a request: so many of these devices, if they match. */
+/** A request or subrequest, with its device count and candidate devices. */
 interface Option {
   readonly request: string
   readonly wanted: Wanted
@@ -41,13 +39,13 @@ interface Option {
   readonly items: readonly Item[]
 }
 
-/** The ways to serve one request of a claim, the best first. */
+/** The alternatives for one request, in priority order. */
 interface Task {
   readonly claim: ResourceClaim
   readonly options: readonly Option[]
 }
 
-/** A device for a request, with what the claim takes of it. */
+/** A device allocated to a request, with the capacity it consumes. */
 interface Pick {
   readonly claim: ResourceClaim
   readonly option: Option
@@ -62,7 +60,7 @@ const pickFor = (claim: ResourceClaim, option: Option, item: Item): Pick => ({
   share: shareOf(item.device, option.wanted.capacity?.requests),
 })
 
-/** All that match and have enough left. There must be one at least. */
+/** `allocationMode: All`: every matching device with enough capacity. At least one is required. */
 function allOf(stock: Stock, claim: ResourceClaim, option: Option, { incomplete }: Nearby): Option | Refusal {
   if (incomplete.length > 0)
     return failed(
@@ -115,9 +113,7 @@ function tasksFor(stock: Stock, claim: ResourceClaim, nearby: Nearby): readonly 
     : tasks
 }
 
-// ---- whether a device will do ----
-
-/** Who administers devices may have them while others use them. */
+/** A request with admin access may use devices that are allocated to other claims. */
 const isForAdministrator = (wanted: Wanted): boolean => 'adminAccess' in wanted && wanted.adminAccess === true
 
 function isInUse({ taken }: Stock, { claim, option, item }: Pick, picks: readonly Pick[]): boolean {
@@ -128,7 +124,7 @@ function isInUse({ taken }: Stock, { claim, option, item }: Pick, picks: readonl
     : taken.has(item.id) || rivals.length > 0
 }
 
-/** Whether the device has what is asked of it, beside what others have of it if it is shared. */
+/** Whether the device has the requested capacity, after other allocations if it is shared. */
 function hasRoom({ shares }: Stock, { item, share }: Pick, picks: readonly Pick[]): boolean {
   if (!share) return false
   const rivals = item.device.allowMultipleAllocations ? picks.filter((pick) => pick.item.id === item.id) : []
@@ -162,14 +158,14 @@ const getsOn = (pick: Pick, picks: readonly Pick[]): boolean => {
 
 const amountOf = (value: string | undefined): number => (value === undefined ? 0 : valueOfQuantity(quantityOf(value)))
 
-/** How much there is of what the partitions of a board share. */
+/** The capacity of a shared counter. */
 const sharedIn = (slices: readonly ResourceSlice[], set: string, counter: string): number =>
   slices
     .flatMap(({ spec }) => spec.sharedCounters ?? [])
     .filter(({ name }) => name === set)
     .reduce((sum, { counters }) => sum + amountOf(counters[counter]?.value), 0)
 
-/** What partitions of one board take from it together must be there. */
+/** The partitions of a device must not exceed its shared counters. */
 function hasCounters(stock: Stock, { item }: Pick, picks: readonly Pick[]): boolean {
   const used = new Set([...stock.taken, ...stock.shares.keys(), ...picks.map((pick) => pick.item.id)])
   const slices = poolmates(stock, item)
@@ -195,7 +191,7 @@ function isSuitable(stock: Stock, pick: Pick, picks: readonly Pick[]): boolean |
     hasCounters(stock, pick, picks) &&
     !hasUntolerated(item.device.taints ?? [], option.wanted.tolerations)
   if (!isFree || getsOn(pick, picks)) return isFree
-  // Who wants all of them has no choice.
+  // With `allocationMode: All`, a violated constraint is an error.
   return (
     option.wanted.allocationMode === 'All' &&
     failed(
@@ -204,11 +200,9 @@ function isSuitable(stock: Stock, pick: Pick, picks: readonly Pick[]): boolean |
   )
 }
 
-/** In errors an alternative goes by its own name. */
+/** Errors name a subrequest without its parent. */
 const nameOf = (claim: ResourceClaim, request: string): string =>
   `claim ${keyOf(claim)}, request ${request.split('/').at(-1)}`
-
-// ---- the search ----
 
 type Outcome = readonly Pick[] | Refusal | undefined
 
@@ -222,7 +216,7 @@ function search(stock: Stock, tasks: readonly Task[], picks: readonly Pick[]): O
   return undefined
 }
 
-/** So many more devices for a request, from this one on; then the other requests. */
+/** Allocates the remaining devices of a request, starting at index `from`, and then the other requests. */
 function take(
   stock: Stock,
   claim: ResourceClaim,
@@ -243,9 +237,7 @@ function take(
   return undefined
 }
 
-// ---- what is written ----
-
-/** From where the devices can be reached; undefined: from everywhere. */
+/** The nodes that can access the devices. Undefined means all nodes. */
 function placeOf(picks: readonly Pick[], node: NodeFacts): Allocation['nodeSelector'] {
   const places = picks.map(({ item }) => (item.slice.spec.perDeviceNodeSelection ? item.device : item.slice.spec))
   if (places.some(({ nodeName }) => nodeName) || picks.some(({ item }) => item.device.bindsToNode))
@@ -264,7 +256,7 @@ const wantedBy = ({ spec }: ResourceClaim, request: string): Wanted | undefined 
   return found?.exactly ?? found?.firstAvailable?.find((one) => one.name === alternative)
 }
 
-/** What the classes say first, then what the claim says. */
+/** DeviceClass configuration comes before claim configuration. */
 function configurationOf(claim: ResourceClaim, requests: readonly string[], view: View): Configuration {
   const classOf = (request: string): string => wantedBy(claim, request)?.deviceClassName ?? ''
   const ofClasses = [...new Set(requests.map(classOf))].flatMap((name) => {
@@ -275,7 +267,7 @@ function configurationOf(claim: ResourceClaim, requests: readonly string[], view
   return [...ofClasses, ...(claim.spec.devices?.config ?? []).map((one) => ({ source: 'FromClaim' as const, ...one }))]
 }
 
-/** What is written of one device. */
+/** Builds the DeviceRequestAllocationResult. */
 function resultOf({ claim, option: { request, wanted }, item, share }: Pick, ordinal: number, view: View) {
   const { device, slice } = item
   const { bindingConditions, bindingFailureConditions } = device
@@ -308,7 +300,7 @@ function allocationOf(claim: ResourceClaim, picks: readonly Pick[], node: NodeFa
   }
 }
 
-/** What each of these claims gets on a node; undefined if they cannot all be served, a Refusal if something is wrong with one of them. */
+/** Allocates all claims on a node. Returns undefined if they do not fit, or an error status if a claim is invalid. */
 export function allocate(
   stock: Stock,
   claims: readonly ResourceClaim[],

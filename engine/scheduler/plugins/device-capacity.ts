@@ -1,13 +1,13 @@
 /**
- * How much of a device a claim takes. Of a device that several claims may share each gets a part of its capacity: as much as it asks for,
- * rounded up to what the driver hands out.
+ * Consumable capacity: each claim on a shared device consumes the capacity it requests, rounded up according to the
+ * driver's request policy.
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/structured/internal/incubating/consumable_capacity.go
  */
 import type { CapacityRequestPolicy, CapacityRequestPolicyRange, Device } from '../../api/types.generated.ts'
 import { addQuantities, compareQuantities, type Quantity, quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 
-/** So much of each capacity, by its name. */
+/** Quantities by capacity name. */
 export type Share = Readonly<Record<string, Quantity>>
 
 function upToStep(asked: Quantity, { min, step }: CapacityRequestPolicyRange): Quantity {
@@ -33,7 +33,7 @@ function isHandedOut(amount: Quantity, policy: CapacityRequestPolicy): boolean {
   return validValues === undefined || validValues.some(isSame)
 }
 
-/** What a claim takes that asks for so much; undefined if the device has no such capacity, or does not hand it out like that. */
+/** Returns undefined if the device lacks a requested capacity or the request violates its policy. */
 export function shareOf({ capacity = {} }: Device, asked: Readonly<Record<string, string>> = {}): Share | undefined {
   if (Object.keys(asked).some((name) => capacity[name] === undefined)) return undefined
   const share: Record<string, Quantity> = {}
@@ -49,7 +49,6 @@ export function shareOf({ capacity = {} }: Device, asked: Readonly<Record<string
 
 const NOTHING = quantityOf('0')
 
-/** Whether the device has enough for all of them together. */
 export const hasEnough = ({ capacity = {} }: Device, shares: readonly Share[]): boolean =>
   Object.entries(capacity).every(([name, { value }]) => {
     const taken = shares.reduce((sum, share) => addQuantities(sum, share[name] ?? NOTHING), NOTHING)

@@ -1,6 +1,6 @@
 /**
- * Some devices must be made ready for a node after they were given to a claim: they are attached, or set up. Their driver says in the claim's
- * status when that is done, or that it failed.
+ * Device binding conditions. Some devices must be attached or prepared after allocation, and their driver reports
+ * success or failure in the claim's status.
  *
  * Upstream: pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go (isClaimReadyForBinding)
  */
@@ -11,7 +11,9 @@ const LONGEST: Millis = minutes(10)
 
 const given = ({ status }: ResourceClaim) => status?.allocation?.devices?.results ?? []
 
-/** What is said of each device of a claim that has to be made ready, and what is wanted of it. */
+/**
+ * For each device with binding conditions: the conditions that are true, and the required and failure condition types.
+ */
 const reports = (claim: ResourceClaim) =>
   given(claim).flatMap(({ driver, pool, device, shareID, bindingConditions, bindingFailureConditions = [] }) => {
     const isIt = (one: { driver: string; pool: string; device: string; shareID?: string }) =>
@@ -26,7 +28,7 @@ export const isReady = (claim: ResourceClaim): boolean =>
     bindingConditions.every((type) => holding.some((condition) => condition.type === type)),
   )
 
-/** Why the devices of a claim will never be ready. */
+/** Returns the error if binding failed or timed out. */
 export function whyNeverReady(claim: ResourceClaim, now: Millis): string | undefined {
   for (const { holding, bindingFailureConditions } of reports(claim)) {
     const failure = holding.find(({ type }) => bindingFailureConditions.includes(type))

@@ -1,5 +1,5 @@
 /**
- * Which devices a claim or a class of devices means: it says so in the language of rules.
+ * Evaluates the CEL device selectors of ResourceClaims and DeviceClasses.
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel
  */
@@ -16,7 +16,10 @@ function attributeValue({ int, bool, string, version }: DeviceAttribute): Value 
   return int === undefined ? (bool ?? string ?? null) : BigInt(int)
 }
 
-/** By the domain that a name is in: that of the driver, if none is said. Of the domains that are asked for each is there, even if it is empty. */
+/**
+ * Groups names by domain, which defaults to the driver name. Every domain that the expression references is present,
+ * even if empty.
+ */
 function byDomain<Given>(
   named: Readonly<Record<string, Given>>,
   driver: string,
@@ -44,14 +47,14 @@ function described({ device, slice }: Item, selectors: readonly Selector[]): Val
   ])
 }
 
-/** Something is wrong with a claim, whichever node is looked at. */
+/** An error status for an invalid claim, which fails the cycle on any node. */
 export const failed = (message: string): Refusal => ({
   reasons: [message],
   unresolvable: false,
   error: `running "DynamicResources" filter plugin: ${message}`,
 })
 
-/** With whose it is, for complaints. */
+/** `whose` identifies the selector in error messages. */
 export interface Selector {
   readonly whose: string
   readonly expression: string
@@ -60,7 +63,7 @@ export interface Selector {
 export const selectorsOf = (owner: string, selectors: readonly DeviceSelector[] = []): readonly Selector[] =>
   selectors.map(({ cel }, index) => ({ whose: `${owner}: selector #${index}`, expression: cel?.expression ?? '' }))
 
-/** A selector that cannot be answered is an error, and no device that does not match. */
+/** A CEL runtime error is an error status, not a mismatch. */
 export function matches(item: Item, selectors: readonly Selector[]): boolean | Refusal {
   const device = described(item, selectors)
   for (const { whose, expression } of selectors) {

@@ -1,9 +1,9 @@
 /**
- * The devices that drivers tell of: where they can be had, and which are taken. A driver may need several slices to tell of one pool; as long
- * as it is not done, nothing of that pool is given away.
+ * The devices that drivers publish in ResourceSlices, and which of them are allocated. A pool can span several slices,
+ * and is not used until all of them exist.
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/structured/internal/incubating/pools_incubating.go
- * Left out: pools in which two devices have one name, or use counters that there are not.
+ * Left out: detecting invalid pools, with duplicate device names or references to missing counters.
  */
 import type { Device, ResourceClaim, ResourceSlice } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
@@ -13,7 +13,7 @@ import type { NodeFacts } from '../cache/node-facts.ts'
 import { selectsNode } from '../node-selecting.ts'
 import type { Share } from './device-capacity.ts'
 
-/** A device with where it is. */
+/** A device and the slice that publishes it. */
 export interface Item {
   readonly device: Device
   readonly slice: ResourceSlice
@@ -22,18 +22,18 @@ export interface Item {
 
 export interface Stock {
   readonly view: View
-  /** All that was ever told of each pool and is still there. */
+  /** The slices of each pool, of all generations. */
   readonly pools: ReadonlyMap<string, readonly ResourceSlice[]>
-  /** Devices that belong to one claim alone. */
+  /** Devices allocated exclusively to one claim. */
   readonly taken: ReadonlySet<string>
-  /** What was given of devices that several claims may share. */
+  /** The consumed capacity of shared devices. */
   readonly shares: ReadonlyMap<string, readonly Share[]>
 }
 
-/** What can be had on one node. */
+/** The devices accessible from one node. */
 export interface Nearby {
   readonly items: readonly Item[]
-  /** Pools of which not everything was told yet. */
+  /** Pools with missing slices. */
   readonly incomplete: readonly string[]
 }
 
@@ -66,14 +66,14 @@ const reaches = ({ nodeName, nodeSelector, allNodes }: Reach, node: NodeFacts): 
     ? nodeName === node.name
     : allNodes === true || (nodeSelector !== undefined && selectsNode(nodeSelector, node))
 
-/** What devices share is told in slices of its own, which concern everybody. */
+/** Slices that define shared counters apply to every node. */
 const concerns = ({ spec }: ResourceSlice, node: NodeFacts): boolean =>
   spec.sharedCounters !== undefined ||
   (spec.perDeviceNodeSelection ? (spec.devices ?? []).some((device) => reaches(device, node)) : reaches(spec, node))
 
 const newest = (slices: readonly ResourceSlice[]): number => Math.max(...slices.map(({ spec }) => spec.pool.generation))
 
-/** The slices that count on a node, or none if they are out of date; and whether the driver has told of all of them. */
+/** Returns the pool's slices for a node (none if they are outdated), and whether the pool is complete. */
 function current(slices: readonly ResourceSlice[], node: NodeFacts): readonly [readonly ResourceSlice[], boolean] {
   const near = slices.filter((slice) => concerns(slice, node))
   if (near.length === 0) return [[], true]
@@ -88,7 +88,7 @@ function current(slices: readonly ResourceSlice[], node: NodeFacts): readonly [r
 const itemsOf = (slice: ResourceSlice): readonly Item[] =>
   (slice.spec.devices ?? []).map((device) => ({ device, slice, id: `${poolOf(slice)}/${device.name}` }))
 
-/** Devices that are ready at once are preferred. */
+/** Devices without binding conditions are preferred. */
 const hasToBeMadeReady = ({ spec }: ResourceSlice): boolean =>
   (spec.devices ?? []).some(({ bindingConditions }) => bindingConditions !== undefined)
 
@@ -108,7 +108,7 @@ export function nearbyOf({ pools }: Stock, node: NodeFacts): Nearby {
   return { items: [...ready, ...late], incomplete }
 }
 
-/** Everything that is told of the pool of a device, wherever it can be reached. */
+/** All slices of the device's pool and generation, regardless of node. */
 export function poolmates({ pools }: Stock, { slice }: Item): readonly ResourceSlice[] {
   const { generation } = slice.spec.pool
   return (pools.get(poolOf(slice)) ?? []).filter(({ spec }) => spec.pool.generation === generation)

@@ -1,6 +1,6 @@
 /**
- * A Pod that claims devices goes where they can be had, and takes them with it when it is bound. What is taken stays taken as long as a Pod
- * needs it.
+ * The DynamicResources plugin for Pods with ResourceClaims: filters nodes by whether the claims can be allocated, and
+ * computes the allocations to write before binding.
  *
  * Upstream: pkg/scheduler/framework/plugins/dynamicresources
  */
@@ -28,7 +28,9 @@ import { isLeftToDriver, ownClaim, type Served, servedFor, storedClaim } from '.
 
 export const DEVICE_CLAIMS = 'resourceclaims.resource.k8s.io'
 
-/** The names of a Pod's claims; those made of templates are told in its status. Undefined: not made yet. */
+/**
+ * Names of claims generated from templates come from the Pod's status, and are undefined until the claim is created.
+ */
 const claimNames = ({ spec, status }: ApiPod): readonly (string | undefined)[] =>
   (spec.resourceClaims ?? []).map(
     ({ name, resourceClaimName }) =>
@@ -47,7 +49,7 @@ export const isReservedFor = ({ status }: ResourceClaim, { metadata }: KubeObjec
 
 const MOST_USERS = 256
 
-/** A class that a claim asks for and that does not exist. */
+/** Rejects a claim that references a missing DeviceClass. */
 function missingClass({ spec }: ResourceClaim, view: View): Refusal | undefined {
   for (const { name, exactly, firstAvailable = [] } of spec.devices?.requests ?? [])
     for (const [request, wanted] of exactly
@@ -61,7 +63,7 @@ function missingClass({ spec }: ResourceClaim, view: View): Refusal | undefined 
 interface Prepared {
   readonly pod: Pod
   readonly claims: readonly ResourceClaim[]
-  /** What the Pod wants of nodes and drivers can give in their place. */
+  /** The Pod's extended resources that DRA drivers can provide. */
   readonly served: Served
   readonly stock: Stock
 }
@@ -82,7 +84,7 @@ const ELSEWHERE = unresolvable('resourceclaim not available on the node')
 const LEFT_BEHIND = unresolvable('cannot schedule extended resource claim')
 const NOT_ALL = unresolvable('cannot allocate all claims')
 
-/** Whether what a claim has is of any use on a node. */
+/** Whether the claim's allocation is usable on the node. */
 function isUseful(claim: ResourceClaim, node: NodeFacts, now: Millis): boolean {
   const selector = claim.status?.allocation?.nodeSelector as NodeSelector | undefined
   return (selector === undefined || selectsNode(selector, node)) && whyNeverReady(claim, now) === undefined
@@ -91,7 +93,10 @@ function isUseful(claim: ResourceClaim, node: NodeFacts, now: Millis): boolean {
 const unallocated = (claims: readonly ResourceClaim[]): readonly ResourceClaim[] =>
   claims.filter(({ status }) => !status?.allocation)
 
-/** What each claim would get on a node that has none yet, or why the Pod cannot go there. The last one is the Pod's own, if it needs one there. */
+/**
+ * Allocates the unallocated claims on a node, or returns why that fails. The Pod's extended resource claim, if any,
+ * comes last.
+ */
 function onNode({ pod, claims, served, stock }: Prepared, node: NodeFacts): readonly Allocation[] | Refusal {
   if (served.size > 0 && storedClaim(pod, stock.view)) return LEFT_BEHIND
   const own = ownClaim(pod, served, node)
@@ -103,7 +108,7 @@ function onNode({ pod, claims, served, stock }: Prepared, node: NodeFacts): read
 
 const MOST_ALTERNATIVES = 8
 
-/** The earlier an alternative is named, the better. */
+/** Earlier `firstAvailable` subrequests score higher. */
 function preference(prepared: Prepared, node: NodeFacts): number {
   const { claims } = prepared
   const fresh = onNode(prepared, node)
@@ -145,7 +150,7 @@ const devices: Plugin<Prepared, Prepared> = {
   },
   score: (_, { facts }, prepared) => preference(prepared, facts),
   spread: (scores, count) => stretch(scores, count, false),
-  // What is free is counted anew for each Pod.
+  // A new object disables caching, because free devices change with every Pod.
   goesBy: () => ({}),
   wakes: (event) => nodeMayHelp(event) || event.change === 'UpdatePodGeneratedResourceClaim',
   wakesFor: (event, pod) =>
@@ -159,7 +164,7 @@ interface Fitting {
   readonly served: Served
 }
 
-/** A node need not have what a driver gives in its place. */
+/** Wraps NodeResourcesFit to ignore extended resources that a DRA driver provides. */
 const fitting = (fit: Plugin<Wishes>): Plugin<Fitting> => ({
   ...fit,
   looksAt: 'cluster',
@@ -178,7 +183,7 @@ const fitting = (fit: Plugin<Wishes>): Plugin<Fitting> => ({
 
 const known = new WeakMap<Profile, Profile>()
 
-/** The profile for Pods that claim devices, or want something of nodes that drivers might give. */
+/** Returns the profile for Pods that have ResourceClaims or request extended resources. */
 export function withDevices(profile: Profile, pod: Pod): Profile {
   if (!claimsDevices(pod) && Object.keys(loadOf(pod).requests.others).length === 0) return profile
   const made = known.get(profile)
@@ -207,7 +212,7 @@ export const withoutDevices = (claim: ResourceClaim): ResourceClaim => {
   return { ...claim, status }
 }
 
-/** A claim whose devices keep the Pod from a node, and that nobody else uses. Without them others can be chosen. */
+/** Finds a claim whose allocation blocks the Pod and that no other Pod has reserved, so that it can be deallocated. */
 export function uselessClaim(
   { snapshot, view }: Pick<Situation, 'snapshot' | 'view'>,
   pod: Pod,
@@ -221,7 +226,9 @@ export function uselessClaim(
     .find((claim) => isOnlyFor(claim, pod) && nodes.some((node) => !isUseful(claim, node, view.now)))
 }
 
-/** The claims of a Pod as they will be when it has what it needs on a node; its own, which is not stored yet, is the last. */
+/**
+ * The Pod's claims, allocated and reserved for it. The extended resource claim, which does not exist yet, comes last.
+ */
 export function claimsWritten(pod: Pod, node: NodeFacts, view: View): readonly ResourceClaim[] {
   const claims = deviceClaimsOf(pod, view).filter(isThere)
   const served = servedFor(pod, view)

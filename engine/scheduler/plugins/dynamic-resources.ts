@@ -1,6 +1,6 @@
 /**
- * Devices that Pods claim. Most Pods claim none, and then it has nothing to say of any node, but that it has nothing to give back when
- * preemption is tried: people read that with every Pod that fits nowhere. For the others devices.ts stands in its place.
+ * A stub of the DynamicResources plugin for Pods without ResourceClaims. It contributes only its PostFilter message,
+ * which appears in FailedScheduling events. devices.ts replaces it for other Pods.
  *
  * Upstream: pkg/scheduler/framework/plugins/dynamicresources
  */
@@ -12,5 +12,5 @@ export const dynamicResources: Plugin = { name: 'DynamicResources', looksAt: 'no
 export const claimsDevices = ({ spec }: Pod): boolean =>
   spec.resourceClaims !== undefined && spec.resourceClaims.length > 0
 
-/** What it says when it is asked whether giving back claimed devices would make room, and no device is claimed. */
+/** The PostFilter message for a Pod without claims. */
 export const NOTHING_TO_DEALLOCATE = 'no new claims to deallocate'

@@ -1,5 +1,5 @@
 /**
- * Constraints of topology that must hold, and after which events a Pod that they kept off may find a node.
+ * The filter and the queueing hints for `DoNotSchedule` topology spread constraints.
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/{filtering,plugin}.go
  */
@@ -18,7 +18,7 @@ export interface Hard {
   readonly constraint: Constraint
   readonly totals: Totals
   readonly domainOf: Int32Array
-  /** Pods in the domain that has fewest. */
+  /** The global minimum: the number of matching Pods in the emptiest domain. */
   readonly fewest: number
 }
 

@@ -1,6 +1,6 @@
 /**
- * Starting is quicker where the images already are. Points are given for their size, less if few nodes have them, so
- * that a popular image does not draw all its Pods onto one node.
+ * The ImageLocality plugin prefers nodes that already have the Pod's images. The score grows with image size and is
+ * scaled by the fraction of nodes that have the image, so that Pods do not pile onto one node.
  *
  * Upstream: pkg/scheduler/framework/plugins/imagelocality
  */
@@ -13,7 +13,7 @@ const MEBIBYTE = 1024 * 1024
 const LEAST_BYTES = 23 * MEBIBYTE
 const MOST_BYTES_PER_CONTAINER = 1000 * MEBIBYTE
 
-/** Without a tag it is `latest`. */
+/** The default tag is `latest`. */
 const normalized = (image: string): string =>
   image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image
 
@@ -23,7 +23,7 @@ const imagesOf = rememberedForAlike(({ spec }): readonly string[] =>
   [...(spec.initContainers ?? NONE), ...spec.containers].map(({ image }) => normalized(image ?? '')),
 )
 
-/** How many bytes an image counts on a node that has it. */
+/** The image size, scaled by the fraction of nodes that have it. */
 function worth({ snapshot }: Cluster, image: string): number {
   const spread = getSorted(snapshot.images, image)
   return spread ? Math.trunc(spread.size * (spread.nodes / snapshot.facts.size)) : 0
@@ -36,8 +36,8 @@ export function pointsFor(bytes: number, containers: number): number {
 }
 
 /**
- * Which images a node has depends on the node alone, what they are worth on the whole cluster: score says which, as one
- * bit for each container, and spread what that is worth.
+ * Score returns a bit mask of the images on the node, which can be cached per node. NormalizeScore converts it using
+ * cluster-wide image counts.
  */
 export const imageLocality: Plugin<unknown, readonly string[]> = {
   name: 'ImageLocality',

@@ -1,6 +1,6 @@
 /**
- * Pods may ask to be near other Pods or away from them, as a must or as a wish. What the Pods that are already there
- * have asked for counts as much as what the new one asks. Most clusters have no such Pod, and do without what follows from it.
+ * The InterPodAffinity plugin: required and preferred Pod affinity and anti-affinity, both of the new Pod and of
+ * existing Pods. It is skipped if no Pod has any.
  *
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */

@@ -1,6 +1,5 @@
 /**
- * What comes of Pods that ask to be near others or away from them: where those others are, which nodes that rules out, how many points the
- * rest get. The plugin, inter-pod-affinity.ts, asks here when there is such a Pod.
+ * Filtering, scoring and queueing hints for the InterPodAffinity plugin.
  *
  * Upstream: pkg/scheduler/framework/plugins/interpodaffinity
  */
@@ -20,7 +19,7 @@ const TOO_FAR = unresolvable("node(s) didn't match pod affinity rules")
 const TOO_NEAR = refused("node(s) didn't match pod anti-affinity rules")
 const UNWELCOME = refused("node(s) didn't satisfy existing pods anti-affinity rules")
 
-/** How many Pods that a term means are in each domain of the term's label. */
+/** The number of Pods that match a term, per topology domain. */
 interface Nearby {
   readonly totals: Totals
   readonly domainOf: Int32Array
@@ -37,7 +36,7 @@ function nearby({ tallies, snapshot }: Cluster, counted: Description, label: str
   return { totals, domainOf: domainsOf(snapshot.facts, label).bySlot, weight }
 }
 
-/** Pods that all these terms of the new Pod mean. */
+/** Matches the Pods that satisfy all of the new Pod's terms. */
 function meantBy(terms: readonly PodAffinityTerm[], home: string, { view }: Surroundings): Description {
   const labelled = terms.some(({ namespaceSelector }) => namespaceSelector !== undefined)
   const namespaces = labelled
@@ -57,7 +56,7 @@ const seenOf = ({ metadata }: Pod): Seen => ({ namespace: metadata.namespace ?? 
 
 const NO_WORDS: readonly Nearby[] = []
 
-/** What Pods that are there say about the new one: for each of their terms that mean it, where these Pods are. */
+/** For each term of an existing Pod that matches the new Pod, counts those existing Pods per domain. */
 function wordsOfOthers(
   cluster: Cluster,
   pod: Pod,
@@ -75,11 +74,9 @@ function wordsOfOthers(
   return words
 }
 
-// ---- musts ----
-
 export interface Musts {
   readonly near: readonly Nearby[]
-  /** No Pod that is asked for exists, and the new one would be one: somebody has to be first. */
+  /** No Pod matches the terms, but the new Pod matches them itself, so it may be the first of its group. */
   readonly isFirst: boolean
   readonly away: readonly Nearby[]
   readonly others: readonly Nearby[]
@@ -112,14 +109,11 @@ export function mustsOf(cluster: Cluster, pod: Pod): Musts | undefined {
 const isNear = ({ near, isFirst }: Musts, slot: number): boolean =>
   near.every(({ domainOf }) => domainOf[slot] !== NO_DOMAIN) && (isFirst || near.every((pods) => isThere(pods, slot)))
 
-/** Why the Pod may not be on a node. */
 export function refusalAt(slot: number, musts: Musts): Refusal | undefined {
   if (!isNear(musts, slot)) return TOO_FAR
   if (musts.away.some((pods) => isThere(pods, slot))) return TOO_NEAR
   return musts.others.some((pods) => isThere(pods, slot)) ? UNWELCOME : undefined
 }
-
-// ---- wishes ----
 
 export interface Rated {
   readonly wishes: readonly Nearby[]
@@ -137,7 +131,7 @@ function ownWishes(cluster: Cluster, pod: Pod): readonly Nearby[] {
 const hasWishes = ({ spec }: Pod): boolean =>
   preferredTerms(spec.affinity?.podAffinity).length + preferredTerms(spec.affinity?.podAntiAffinity).length > 0
 
-/** Also what is a must for them is a wish here: they would like the new Pod to be near. */
+/** The required affinity terms of existing Pods also score, with `hardPodAffinityWeight`. */
 const wishesOfCrowd =
   (hardWeight: number) =>
   ({ podAffinity, podAntiAffinity }: Looks): readonly (readonly [PodAffinityTerm, number])[] => [
@@ -146,7 +140,7 @@ const wishesOfCrowd =
     ...preferredTerms(podAntiAffinity).map(({ podAffinityTerm, weight }) => [podAffinityTerm, -weight] as const),
   ]
 
-/** Undefined when nobody that is there is wished for. */
+/** Returns undefined if no term matches any Pod. */
 export function ratedBy(args: InterPodAffinityArgs, pod: Pod, cluster: Cluster): Rated | undefined {
   if (args.ignorePreferredTermsOfExistingPods && !hasWishes(pod)) return undefined
   const wishesOfOthers = wishesOfCrowd(args.hardPodAffinityWeight ?? 1)
@@ -176,17 +170,15 @@ function stretchBetween(scores: Scores, count: number): void {
     scores[i] = most > least ? Math.trunc(HIGHEST_SCORE * ((scores[i]! - least) / (most - least))) : 0
 }
 
-// ---- waking ----
-
-/** Without looking at namespaces' labels: a selector of namespaces is not followed here, as upstream does not. */
+/** Ignores namespace labels, as upstream's queueing hints do. */
 const meansAll = (terms: readonly PodAffinityTerm[], home: string, pod: Pod): boolean =>
   terms.length > 0 && terms.every((term) => means(term, home, seenOf(pod), {}))
 
-/** The other Pod does not want this one near. */
+/** Whether the other Pod's required anti-affinity matches this Pod. */
 const keptAway = (other: Pod, pod: Pod): boolean =>
   requiredTerms(other.spec.affinity?.podAntiAffinity).some((term) => means(term, homeOf(other), seenOf(pod), {}))
 
-/** What others have against a Pod may end with its labels. */
+/** A change to the Pod's own labels may stop other Pods' anti-affinity from matching it. */
 const isItself = ({ of, after }: PodEvent, pod: Pod): boolean =>
   of === 'UnschedulablePod' && after?.metadata.uid === pod.metadata.uid
 

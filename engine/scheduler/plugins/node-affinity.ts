@@ -1,6 +1,5 @@
 /**
- * Pods may ask for nodes with certain labels, and prefer some over others. The scheduler's own configuration may ask
- * too.
+ * The NodeAffinity plugin: `nodeSelector`, required and preferred node affinity, and the profile's `addedAffinity`.
  *
  * Upstream: pkg/scheduler/framework/plugins/nodeaffinity
  */

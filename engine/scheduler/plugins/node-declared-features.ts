@@ -1,8 +1,9 @@
 /**
- * Some fields of a Pod work only on nodes whose kubelet declares the feature behind them.
+ * The NodeDeclaredFeatures plugin: a Pod that uses certain fields needs a node whose kubelet declares the corresponding
+ * feature.
  *
  * Upstream: pkg/scheduler/framework/plugins/nodedeclaredfeatures
- * Left out: every feature but the one below; the others are not reachable with default gates.
+ * Left out: all features but the one below. The others are disabled by the default feature gates.
  */
 
 import type { NodeFacts } from '../cache/node-facts.ts'
@@ -16,7 +17,6 @@ const NOT_DECLARED = unresolvable("node(s) didn't match Pod's required features"
 const restartsAll = ({ restartPolicyRules }: Container): boolean =>
   restartPolicyRules?.some(({ action }) => action === 'RestartAllContainers') ?? false
 
-/** Which feature a Pod needs, by what it says. */
 const NEEDS: readonly (readonly [feature: string, needed: (pod: Pod) => boolean])[] = [
   [
     'RestartAllContainersOnContainerExits',

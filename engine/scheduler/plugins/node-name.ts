@@ -1,5 +1,5 @@
 /**
- * A Pod that names its node goes to that node or nowhere.
+ * The NodeName plugin: a Pod with `spec.nodeName` fits only that node.
  *
  * Upstream: pkg/scheduler/framework/plugins/nodename
  */

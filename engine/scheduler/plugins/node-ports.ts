@@ -1,5 +1,5 @@
 /**
- * A host port can be held by one Pod of a node only.
+ * The NodePorts plugin rejects nodes on which a requested host port is in use.
  *
  * Upstream: pkg/scheduler/framework/plugins/nodeports
  */

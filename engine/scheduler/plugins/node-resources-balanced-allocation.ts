@@ -1,6 +1,6 @@
 /**
- * A node whose CPU is used up while its memory lies idle is wasted. Nodes get points by whether the Pod would bring the
- * shares of their resources closer together or farther apart.
+ * The NodeResourcesBalancedAllocation plugin scores a node by whether the Pod makes the utilization of its resources
+ * more or less even.
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go
  */
@@ -21,10 +21,10 @@ function deviation(shares: readonly number[]): number {
   return Math.sqrt(squares / shares.length)
 }
 
-/** 100 if all resources are used to the same share. */
+/** 100 if all resources have the same utilization. */
 const balance = (shares: readonly number[]): number => Math.trunc((1 - deviation(shares)) * 100)
 
-/** An unchanged balance is 75. */
+/** An unchanged balance scores 75. */
 const pointsFor = (withPod: number, without: number): number => Math.floor((withPod - without + 150) / 2)
 
 export function nodeResourcesBalancedAllocation(args: NodeResourcesBalancedAllocationArgs): Plugin<unknown, true> {

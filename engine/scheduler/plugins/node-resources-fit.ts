@@ -1,6 +1,6 @@
 /**
- * A node must have left what the Pod asks for. Of the nodes that have, the emptier ones get more points by default, so
- * that load spreads; other strategies fill nodes up, or follow a curve.
+ * The NodeResourcesFit plugin rejects nodes without enough allocatable resources for the Pod's requests, and scores the
+ * rest with the configured strategy (LeastAllocated by default).
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/fit.go
  */
@@ -25,7 +25,7 @@ export interface NodeResourcesFitArgs {
   readonly scoringStrategy?: ScoringStrategy
 }
 
-/** What the Pod asks for, by resource. */
+/** The Pod's non-zero requests. */
 export type Wishes = readonly { readonly resource: string; readonly amount: number }[]
 
 const OWN_AMOUNTS = ['cpu', 'memory', 'ephemeral-storage']
@@ -35,7 +35,7 @@ export const wishesOf = (requests: Amounts): Wishes =>
     .map((resource) => ({ resource, amount: amountOf(requests, resource) }))
     .filter(({ amount }) => amount > 0)
 
-/** What the node is short of; unresolvable if even the empty node would be. */
+/** Lists the insufficient resources. The status is unresolvable if the Pod would not fit even on the empty node. */
 function shortages({ facts, usage }: Place, wishes: Wishes): Refusal | undefined {
   let reasons: string[] | undefined
   let unresolvable = false
@@ -69,7 +69,10 @@ const asksLess = (before: Pod, after: Pod, wishes: Wishes): boolean => {
 
 const isSame = (a: Pod, b: Pod): boolean => a.metadata.uid === b.metadata.uid
 
-/** A Pod that goes or asks for less makes room, and so does the Pod itself if it asks for less. */
+/**
+ * Resources are freed when an assigned Pod is deleted or scaled down. The pending Pod may also fit after its own
+ * requests shrink.
+ */
 function podHelps({ of, change, before, after }: PodEvent, pod: Pod, wishes: Wishes): boolean {
   if (change === 'Delete') return of === 'AssignedPod'
   if (change !== 'UpdatePodScaleDown' || !before || !after) return false

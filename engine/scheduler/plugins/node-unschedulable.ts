@@ -1,5 +1,6 @@
 /**
- * A cordoned node takes no new Pods, except those that tolerate the taint which stands for it.
+ * The NodeUnschedulable plugin rejects cordoned nodes, unless the Pod tolerates the `node.kubernetes.io/unschedulable`
+ * taint.
  *
  * Upstream: pkg/scheduler/framework/plugins/nodeunschedulable
  */

@@ -1,8 +1,8 @@
 /**
- * A storage driver can attach so many volumes to a node and no more. How many, it says itself, in the node's CSINode.
+ * The NodeVolumeLimits plugin enforces the attach limit that each CSI driver reports in the node's CSINode.
  *
  * Upstream: pkg/scheduler/framework/plugins/nodevolumelimits
- * Left out: disks of clouds that are named in the Pod itself.
+ * Left out: inline in-tree cloud volumes.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { CSINode, VolumeAttachment } from '../../api/types.generated.ts'
@@ -15,7 +15,7 @@ import type { VolumeRule } from './volume-rules.ts'
 
 const TOO_MANY = refused('node(s) exceed max volume count')
 
-/** The driver of each volume that a Pod has by a claim, by what the volume is called there. */
+/** The CSI driver of each volume, by unique volume name. */
 type Attached = ReadonlyMap<string, string>
 
 function attachedBy(pod: KubeObject, view: View): Attached {
@@ -37,7 +37,7 @@ const limitsOf = (node: CSINode | undefined): ReadonlyMap<string, number> =>
     ),
   )
 
-/** What is attached to a node although no Pod on it says why. */
+/** Volumes with a VolumeAttachment to the node, including those that no Pod uses any more. */
 const attachmentsTo = (node: string, view: View): Attached =>
   new Map(
     view.list<VolumeAttachment>('volumeattachments.storage.k8s.io').flatMap(({ spec }) => {

@@ -1,7 +1,6 @@
 /**
- * Copies of a program should not all stand in one place. Constraints say over which places (nodes, zones) Pods of some
- * description are to be spread, how evenly, and whether that is a must. Pods without constraints are spread softly, if
- * a Service or a workload says that they belong together.
+ * The PodTopologySpread plugin spreads matching Pods across topology domains such as nodes and zones. A Pod without
+ * constraints gets the default ones if it belongs to a Service or a workload.
  *
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */
@@ -30,7 +29,7 @@ export interface PodTopologySpreadArgs {
   readonly defaultConstraints?: readonly TopologySpreadConstraint[]
 }
 
-/** A constraint that divides today's nodes. */
+/** A constraint whose topology key exists on at least one node. */
 interface Dividing {
   readonly constraint: Constraint
   readonly domains: Domains
@@ -38,11 +37,11 @@ interface Dividing {
 
 interface Soft {
   readonly allowance: number
-  /** Pods by slot if every node is a domain of its own, else by number of the domain. */
+  /** Matching Pods by node slot for the hostname key, otherwise by domain index. */
   readonly counts: Tally['bySlot']
   readonly byDomain: boolean
   readonly domainOf: Int32Array
-  /** The more domains, the more each Pod too many counts. */
+  /** The topology normalizing weight, which grows with the number of domains. */
   readonly weight: number
 }
 
@@ -50,7 +49,7 @@ interface Rated {
   readonly cluster: Cluster
   readonly constraints: readonly Constraint[]
   readonly dividing: readonly Dividing[]
-  /** Nodes that lack a label get no points. */
+  /** Nodes that lack a topology key score zero. */
   readonly everyLabelNeeded: boolean
 }
 
@@ -68,7 +67,7 @@ function dividingOf(constraints: readonly Constraint[], facts: Facts): readonly 
   return dividing
 }
 
-/** How many domains the feasible nodes are in; those without the label are one more. */
+/** Counts the domains of the feasible nodes. Nodes without the label form one more domain. */
 function domainsAmong(
   { bySlot, count, incomplete }: Domains,
   slots: readonly number[],
@@ -123,7 +122,7 @@ function addPoints(
   }
 }
 
-/** Turned around: the fewer Pods there, the better. */
+/** Inverts a score, so that fewer matching Pods score higher. */
 const turned = (score: number, least: number, most: number): number =>
   most === 0 ? HIGHEST_SCORE : Math.trunc((HIGHEST_SCORE * (most + least - score)) / most)
 
@@ -149,7 +148,7 @@ function scoreAll(scores: Scores, feasible: readonly number[], rated: Rated): vo
   turnAround(scores, feasible, ignored)
 }
 
-/** So it is where nodes have names and no zones, and the Pod has no constraints of its own. */
+/** Fast path for the default constraints in a cluster without zone labels. */
 function byCount({ dividing, everyLabelNeeded }: Rated): ByCount | undefined {
   const [only] = dividing
   if (!only || dividing.length > 1 || everyLabelNeeded) return undefined

@@ -1,5 +1,5 @@
 /**
- * A Pod may be created before it is wanted: as long as it names scheduling gates, nobody looks for a node for it.
+ * The SchedulingGates plugin keeps a Pod out of the active queue until its `schedulingGates` are removed.
  *
  * Upstream: pkg/scheduler/framework/plugins/schedulinggates
  */

@@ -20,7 +20,7 @@ const pod = {
 
 const node = (others: object) => ({ allocatable: { others } }) as NodeFacts
 
-/** As a real scheduler wrote it. */
+/** The expected values were recorded from a real kube-scheduler. */
 test('init containers reuse the devices of containers that start later', () => {
   const { claim, mappings } = ownClaim(pod, new Map([[GPU, 'gpus']]), node({}))!
   const told = claim.spec.devices!.requests!.map(({ name, exactly }) => [name, exactly!.count])

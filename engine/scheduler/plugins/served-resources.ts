@@ -1,9 +1,10 @@
 /**
- * Extended resources that a class of devices serves: a Pod asks for them as ever, by name and number, and a node that does not have them itself
- * gets them from a driver. For that the scheduler makes a claim of its own, for all containers of the Pod together.
+ * Extended resources backed by DRA. If a node does not advertise an extended resource that a DeviceClass provides, the
+ * scheduler creates one ResourceClaim for all of the Pod's containers.
  *
- * Upstream: pkg/scheduler/framework/plugins/dynamicresources/extendeddynamicresources.go, staging/src/k8s.io/dynamic-resource-allocation/deviceclass
- * Left out: such resources among those by which nodes are given points.
+ * Upstream: pkg/scheduler/framework/plugins/dynamicresources/extendeddynamicresources.go,
+ * staging/src/k8s.io/dynamic-resource-allocation/deviceclass
+ * Left out: these resources in node scoring.
  */
 import type { KubeObject } from '../../api/object.ts'
 import type {
@@ -19,20 +20,18 @@ import { loadOf } from '../cache/load.ts'
 import type { NodeFacts } from '../cache/node-facts.ts'
 import type { Pod } from '../objects.ts'
 
-// ---- who serves what ----
-
-/** The name that every class serves without being told. */
+/** The prefix of the implicit extended resource name of every DeviceClass. */
 const IMPLICIT = 'deviceclass.resource.kubernetes.io/'
 
 const nameOf = ({ metadata }: KubeObject): string => metadata.name
 
-/** Of several classes the latest counts, and of equally old ones the first by name. */
+/** The newest class wins. Ties go to the first name. */
 const latestFirst = (a: DeviceClass, b: DeviceClass): number => {
   const [one, other] = [a, b].map(({ metadata }) => metadata.creationTimestamp ?? '') as [string, string]
   return one === other ? (nameOf(a) < nameOf(b) ? -1 : 1) : one > other ? -1 : 1
 }
 
-/** Who finds on arrival that another class serves under its own name as well serves nothing at all. */
+/** A class that loses the tie for its explicit resource name does not get its implicit name either. */
 const isOutdone = (one: DeviceClass, classes: readonly DeviceClass[]): boolean =>
   classes.some(
     ({ spec, metadata }) =>
@@ -48,7 +47,7 @@ function classServing(resource: string, classes: readonly DeviceClass[]): Device
   return classes.filter(({ spec }) => spec.extendedResourceName === resource).sort(latestFirst)[0]
 }
 
-/** The names of the classes that serve what a Pod wants, by resource. */
+/** The DeviceClass name for each of the Pod's extended resources. */
 export type Served = ReadonlyMap<string, string>
 
 const NOTHING_SERVED: Served = new Map()
@@ -65,16 +64,14 @@ export function servedFor(pod: Pod, view: View): Served {
   )
 }
 
-/** A node that has the resource itself gives its own. */
+/** A node that advertises the resource provides it without DRA. */
 export const isLeftToDriver = (served: Served, resource: string, { allocatable }: NodeFacts): boolean =>
   served.has(resource) && !allocatable.others[resource]
-
-// ---- the claim ----
 
 type Mapping = ContainerExtendedResourceRequest
 type Container = ApiPod['spec']['containers'][number]
 
-/** So many devices for one container, or for several that do not run at the same time. */
+/** A device request for one container, or for several that never run concurrently. */
 interface Share {
   readonly name: string
   readonly count: number
@@ -88,13 +85,13 @@ interface Part {
 const wishOf = ({ resources }: Container, resource: string): number =>
   unitsOf(resource, resources?.requests?.[resource] ?? 0)
 
-/** `container-0-request-1`: the second of the first container's requests, by name. */
+/** For example, `container-0-request-1` is the first container's second resource request, sorted by name. */
 function shareName(at: number, { resources }: Container, resource: string): string {
   const names = Object.keys(resources?.requests ?? {}).sort()
   return `container-${at}-request-${names.indexOf(resource)}`
 }
 
-/** What a container takes of devices that others will need later, and what it needs beyond that. */
+/** Maps a container to the requests of containers that start later, and adds a request for any shortfall. */
 function partFor(at: number, container: Container, resource: string, later: readonly Share[]): Part {
   const mappings: Mapping[] = []
   const use = (requestName: string): void =>
@@ -114,7 +111,7 @@ function partFor(at: number, container: Container, resource: string, later: read
 const isLasting = (container: Container, at: number, beginning: number): boolean =>
   at >= beginning || container.restartPolicy === 'Always'
 
-/** Containers that end before the next one starts have their devices one after the other: the largest share is enough for all of them. */
+/** Regular init containers run one at a time, so the largest of their requests serves all of them. */
 function partsOf({ spec }: ApiPod, resource: string): Part {
   const first = spec.initContainers ?? []
   const all = [...first, ...spec.containers].map((container, at) => ({ container, at }))
@@ -144,7 +141,7 @@ function partsOf({ spec }: ApiPod, resource: string): Part {
 
 export const OWN_CLAIM = 'resource.kubernetes.io/extended-resource-claim'
 
-/** The claim has no name before it is stored, and is called like this until then. */
+/** A placeholder name until the claim is created. */
 const UNNAMED = '<extended-resources>'
 
 export interface OwnClaim {
@@ -154,7 +151,7 @@ export interface OwnClaim {
 
 const byName = (a: DeviceRequest, b: DeviceRequest): number => (a.name < b.name ? -1 : 1)
 
-/** What the Pod needs from drivers on a node; undefined if the node has everything itself. */
+/** Builds the extended resource claim for a node. Returns undefined if the node advertises all the resources. */
 export function ownClaim(pod: Pod, served: Served, node: NodeFacts): OwnClaim | undefined {
   const resources = [...served.keys()].filter((resource) => isLeftToDriver(served, resource, node)).sort()
   if (resources.length === 0) return undefined
@@ -183,7 +180,7 @@ export const isOwnClaim = ({ metadata }: KubeObject, pod: KubeObject): boolean =
   metadata.annotations?.[OWN_CLAIM] === 'true' &&
   (metadata.ownerReferences ?? []).some(({ uid }) => uid === pod.metadata.uid)
 
-/** One that was made for the Pod and stored. */
+/** Finds an existing extended resource claim of the Pod. */
 export const storedClaim = (pod: KubeObject, view: View): ResourceClaim | undefined =>
   view
     .list<ResourceClaim>('resourceclaims.resource.k8s.io', pod.metadata.namespace)

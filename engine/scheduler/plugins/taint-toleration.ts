@@ -1,5 +1,6 @@
 /**
- * Taints let a node refuse Pods that do not tolerate them. A taint that only advises costs points instead.
+ * The TaintToleration plugin rejects nodes with untolerated NoSchedule or NoExecute taints. PreferNoSchedule taints
+ * lower the score.
  *
  * Upstream: pkg/scheduler/framework/plugins/tainttoleration
  */
@@ -11,7 +12,7 @@ import { hasUntolerated, isTolerated } from '../tolerating.ts'
 
 const UNTOLERATED = unresolvable('node(s) had untolerated taint(s)')
 
-/** A node that was in the way no longer is. */
+/** True if a node was added or changed so that the Pod tolerates all of its taints. */
 function nodeOpens(event: Event, { spec }: Pod): boolean {
   if (event.of !== 'Node' || (event.change !== 'Add' && event.change !== 'UpdateNodeTaint')) return false
   const { before, after } = event

@@ -1,9 +1,9 @@
 /**
- * A Pod goes where its volumes are. Where a class waits for the first Pod, volume and node are chosen together: a node will do if a free
- * volume can be reached from it for every claim, or if one can be made there.
+ * The VolumeBinding plugin. A node must satisfy the node affinity of the Pod's bound volumes. For WaitForFirstConsumer
+ * claims, it needs a matching available volume or must allow dynamic provisioning.
  *
  * Upstream: pkg/scheduler/framework/plugins/volumebinding
- * Left out: disks of clouds that are named in a volume and have moved to a storage driver.
+ * Left out: CSI migration of in-tree cloud volumes.
  */
 import { isDeleting, type KubeObject, keyOf } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
@@ -35,8 +35,6 @@ const NONE_FREE = "node(s) didn't find available persistent volumes to bind"
 const TOO_LITTLE = 'node(s) did not have enough free storage'
 const GONE = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)'
 
-// ---- claims that cannot be served anywhere ----
-
 const ownedBy = (claim: PersistentVolumeClaim, pod: KubeObject): boolean =>
   (claim.metadata.ownerReferences ?? []).some(({ uid, controller }) => controller && uid === pod.metadata.uid)
 
@@ -50,15 +48,12 @@ function trouble({ name, claim, isEphemeral }: NamedClaim, pod: KubeObject): str
   return `PVC ${keyOf(claim)} was not created for pod ${keyOf(pod)} (pod is not owner)`
 }
 
-/** Claim and volume have found each other, and both say so. */
+/** Whether the PersistentVolume controller has completed the binding. */
 export const isBound = ({ metadata, spec }: PersistentVolumeClaim): boolean =>
   Boolean(spec?.volumeName) && metadata.annotations?.[COMPLETED] !== undefined
 
-/** Its class lets the first Pod say where the volume shall be. */
 const waitsForPod = (view: View, claim: PersistentVolumeClaim): boolean =>
   !claim.spec?.volumeName && classOf(view, claim)?.volumeBindingMode === 'WaitForFirstConsumer'
-
-// ---- one node ----
 
 const isReachable = ({ spec }: PersistentVolume, node: NodeFacts): boolean => {
   const required = spec?.nodeAffinity?.required as NodeSelector | undefined
@@ -70,7 +65,7 @@ const askedBy = ({ spec }: PersistentVolumeClaim) =>
 
 const byWish = (a: PersistentVolumeClaim, b: PersistentVolumeClaim): number => compareQuantities(askedBy(a), askedBy(b))
 
-/** The smallest free volume for a claim that can be reached from a node, or the one that is kept for the claim. */
+/** Returns the volume pre-bound to the claim, or else the smallest available one that the node can access. */
 function freeVolume(
   claim: PersistentVolumeClaim,
   node: NodeFacts,
@@ -103,18 +98,18 @@ function hasRoom(view: View, claim: PersistentVolumeClaim, { metadata, provision
 
 const NOBODY = 'kubernetes.io/no-provisioner'
 
-/** Why no volume can be made on a node for a claim. */
+/** Returns the reason if a volume cannot be provisioned on the node. */
 function whyNotMade(view: View, claim: PersistentVolumeClaim, node: NodeFacts): string | undefined {
   const storageClass = classOf(view, claim)
   if (!storageClass || storageClass.provisioner === NOBODY || !isAllowed(storageClass, node)) return NONE_FREE
   return hasRoom(view, claim, storageClass, node) ? undefined : TOO_LITTLE
 }
 
-/** What is done about a Pod's claims if it goes to a node. */
+/** How the Pod's unbound claims are satisfied on a node. */
 export interface Arrangement {
-  /** Each claim with the volume that it gets. */
+  /** Static bindings. */
   readonly bound: readonly (readonly [PersistentVolumeClaim, PersistentVolume])[]
-  /** Claims for which a volume is made. */
+  /** Claims that need dynamic provisioning. */
   readonly made: readonly PersistentVolumeClaim[]
 }
 
@@ -151,7 +146,6 @@ function boundTrouble(view: View, claims: readonly PersistentVolumeClaim[], node
 const claimsIn = (pod: KubeObject, view: View): readonly PersistentVolumeClaim[] =>
   claimsOf(pod, view).flatMap(({ claim }) => claim ?? [])
 
-/** What has to be done for the volumes of a Pod that goes to this node. */
 export function arrangementFor(pod: KubeObject, node: NodeFacts, view: View): Arrangement {
   const waiting = claimsIn(pod, view).filter((claim) => !isBound(claim))
   const arranged = arrange(view, waiting, node, view.list<PersistentVolume>(VOLUMES))

@@ -1,5 +1,6 @@
 /**
- * Some disks can be used by one Pod of a node at a time, and a claim with the access mode ReadWriteOncePod by one Pod of the whole cluster.
+ * The VolumeRestrictions plugin: some disks can be used by only one Pod per node, and a ReadWriteOncePod claim by only
+ * one Pod in the cluster.
  *
  * Upstream: pkg/scheduler/framework/plugins/volumerestrictions
  */
@@ -25,7 +26,7 @@ interface Disk {
 
 const bothRead = (one: Disk, other: Disk): boolean => one.readOnly === true && other.readOnly === true
 
-/** Whether two volumes are the same disk, and one of the two would write to it. */
+/** Whether two volumes use the same disk and at least one is writable. */
 function clash(one: Volume, other: Volume): boolean {
   const [a, b] = [one.gcePersistentDisk, other.gcePersistentDisk]
   if (a && b && a.pdName === b.pdName) return !bothRead(a, b)
@@ -47,7 +48,7 @@ const podsOn = ({ usage }: Pick<Place, 'usage'>, { view }: Cluster): readonly Po
 const makesClaim = (pod: Pod, names: ReadonlySet<string>): boolean =>
   volumesOf(pod).some(({ persistentVolumeClaim }) => names.has(persistentVolumeClaim?.claimName ?? ''))
 
-/** A Pod that has been placed makes one of these claims. */
+/** Whether an assigned Pod uses one of these claims. */
 function isTaken(names: ReadonlySet<string>, namespace: string | undefined, cluster: Cluster): boolean {
   if (names.size === 0) return false
   return sortedValues(cluster.snapshot.usage).some((usage) =>

@@ -1,4 +1,4 @@
-/** The plugins that judge nodes by volumes, by name. */
+/** The registry of volume plugins, by name. */
 
 import type { Place } from '../cache/places.ts'
 import type { News } from '../event.ts'
@@ -12,7 +12,7 @@ import { volumeRestrictions } from './volume-restrictions.ts'
 import { volumeZone } from './volume-zone.ts'
 
 export interface VolumeRule {
-  /** What is said of a node; a Refusal if the Pod can go nowhere, undefined if it can go anywhere. */
+  /** Returns a node filter, a status that rejects every node, or undefined to skip the plugin. */
   readonly prepare: (
     incoming: Incoming,
     cluster: Cluster,

@@ -1,5 +1,6 @@
 /**
- * A volume whose labels name a zone or a region can be had there only. Nodes that say nothing of where they are can have all of them.
+ * The VolumeZone plugin matches the zone and region labels of a PersistentVolume against the node's. A node without
+ * topology labels passes.
  *
  * Upstream: pkg/scheduler/framework/plugins/volumezone
  */
@@ -10,7 +11,7 @@ import type { VolumeRule } from './volume-rules.ts'
 
 const ELSEWHERE = unresolvable('node(s) had no available volume zone')
 
-/** Labels of today by what they were called before. */
+/** Maps the deprecated beta labels to the current ones. */
 const LABELS: Readonly<Record<string, string>> = {
   'failure-domain.beta.kubernetes.io/zone': 'topology.kubernetes.io/zone',
   'failure-domain.beta.kubernetes.io/region': 'topology.kubernetes.io/region',

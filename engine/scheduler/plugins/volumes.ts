@@ -18,7 +18,7 @@ const minds = ({
 }: Volume): boolean =>
   (persistentVolumeClaim ?? ephemeral ?? gcePersistentDisk ?? awsElasticBlockStore ?? iscsi ?? rbd) !== undefined
 
-/** Whether a Pod has a volume that cannot be had everywhere. */
+/** Whether the Pod has a volume that constrains scheduling. */
 export function hasVolumes({ spec }: Pod): boolean {
   for (const volume of (spec.volumes ?? []) as unknown as readonly Volume[]) if (minds(volume)) return true
   return false
@@ -32,7 +32,7 @@ const volumePlugin = (name: keyof VolumeRules): Plugin<ReturnType<VolumeRules[ty
   filter: (_, place, judge) => ('reasons' in judge ? judge : judge(place)),
   wakes: (event, pod) => VOLUME_RULES[name].wakes(event, pod),
   wakesFor: (event, pod) => VOLUME_RULES[name].wakes(event, pod),
-  // What they say is read anew for each Pod.
+  // A new object disables caching for Pods with volumes.
   goesBy: ({ pod }) => (hasVolumes(pod) ? {} : undefined),
 })
 

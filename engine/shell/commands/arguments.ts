@@ -1,6 +1,6 @@
 /**
- * Options of the small text commands: single letters, alone or together, some with a value. An option that is not known is refused
- * in one line, as the real ones do.
+ * getopt-style option parsing for the shell's utilities: short options, combined or with values, and long options.
+ * Unknown options produce the GNU error message.
  */
 import { absolutePath, type CommandHost, type Finished, isFileFailure } from '../command.ts'
 
@@ -11,19 +11,19 @@ export interface Arguments {
 }
 
 export interface Grammar {
-  /** Letters that stand alone. */
+  /** Short options without a value. */
   readonly flags?: string
-  /** Letters that take a value. */
+  /** Short options that take a value. */
   readonly values?: string
-  /** Those of them that may be given several times: each value is a line. */
+  /** Repeatable options, whose values are joined with newlines. */
   readonly lines?: string
-  /** Long names, each standing for a letter. */
+  /** Long options, mapped to their short forms. */
   readonly long?: Readonly<Record<string, string>>
 }
 
 /**
- * Reads the arguments behind a command's name; a sentence when one of them is not known. Behind so many operands all that follows belongs to
- * another command.
+ * Parses the arguments after the command name, or returns an error message. After `maxOperands` operands, option
+ * parsing stops, because the rest belongs to another command.
  */
 export function readArguments(
   argv: readonly string[],
@@ -96,7 +96,7 @@ export interface NamedText {
   readonly text: string
 }
 
-/** What some programs say of a file that they cannot read, where others only name it. */
+/** Program-specific error prefixes for an unreadable file. The default is the file name. */
 const UNREADABLE: Readonly<Record<string, (name: string) => string>> = {
   head: (name) => `cannot open '${name}' for reading`,
   tail: (name) => `cannot open '${name}' for reading`,
@@ -106,7 +106,7 @@ const UNREADABLE: Readonly<Record<string, (name: string) => string>> = {
 
 const unreadable = (program: string, name: string): string => UNREADABLE[program]?.(name) ?? name
 
-/** The files that operands name, `-` and none being standard input, and complaints about those that cannot be read. */
+/** Reads the files named by the operands and collects errors. `-`, or no operand, means stdin. */
 export function readFiles(
   host: CommandHost,
   operands: readonly string[],
@@ -124,7 +124,7 @@ export function readFiles(
 
 export const usage = (problem: string, code = 2): Finished => ({ err: `${problem}\n`, code })
 
-/** Lines without their ends; a last line without an end counts. */
+/** Splits text into lines. The final newline is optional. */
 export const linesOf = (text: string): string[] => {
   const lines = text.split('\n')
   if (lines.at(-1) === '') lines.pop()

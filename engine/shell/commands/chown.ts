@@ -1,8 +1,12 @@
-/** `chown OWNER:GROUP FILE`: names are looked up where the files are. Upstream: GNU coreutils 9 */
+/**
+ * `chown OWNER:GROUP FILE`. Names are resolved through the file system's own /etc/passwd and /etc/group.
+ *
+ * Upstream: GNU coreutils 9
+ */
 import type { CommandHost, FileFailure } from '../command.ts'
 import { each, pathIn, withArguments } from './files.ts'
 
-/** The number behind a name of /etc/passwd or /etc/group. */
+/** Resolves a user or group name to its ID. */
 function numberOf({ files }: CommandHost, list: string, name: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name)
   const text = files.read(list)

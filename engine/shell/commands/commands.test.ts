@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { CommandHost, CommandOutput } from '../command.ts'
 import { COMMANDS } from './index.ts'
 
-/** Runs one command to its end, with all of its input at once. */
+/** Runs a command to completion, passing all input at once. */
 function play(
   argv: readonly string[],
   input = '',

@@ -1,8 +1,8 @@
 /**
- * diff and cmp: what is different in two files, or in two directories of them.
+ * `diff` and `cmp`: compare two files or directories.
  *
  * Upstream: GNU diffutils 3
- * Left out: options about blanks and letters, columns side by side.
+ * Left out: options that ignore whitespace or case, side-by-side output.
  */
 import { EPOCH, unixTimestamp } from '../../std/time.ts'
 import { fileDiff } from '../../std/unified-diff.ts'
@@ -14,7 +14,7 @@ const HUNK = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@$/
 
 const rangeText = (start: number, size: number): string => (size > 1 ? `${start},${start + size - 1}` : String(start))
 
-/** Where a hunk stands in both files. */
+/** The line ranges of a hunk in both files. */
 function rangesOf(hunk: string): readonly (readonly [start: number, size: number])[] {
   const [, from, removed = '1', to, added = '1'] = HUNK.exec(hunk)!
   return [
@@ -23,14 +23,14 @@ function rangesOf(hunk: string): readonly (readonly [start: number, size: number
   ]
 }
 
-/** `2c2`, `3a4`, `5d4`: what an editor would have to do. */
+/** The change command of the normal format: `2c2`, `3a4`, `5d4`. */
 function editHeader(hunk: string): string {
   const [[from, less], [to, more]] = rangesOf(hunk) as [[number, number], [number, number]]
   const verb = less === 0 ? 'a' : more === 0 ? 'd' : 'c'
   return `${rangeText(from, less)}${verb}${rangeText(to, more)}`
 }
 
-/** The format without options: lines that go, then lines that come. */
+/** The default format: removed lines, then added lines. */
 function normalDiff(before: string, after: string): string {
   const lines = fileDiff(before, after, 0).split('\n').slice(0, -1)
   return lines
@@ -42,7 +42,7 @@ function normalDiff(before: string, after: string): string {
     .join('')
 }
 
-/** One side of a hunk for -c; nothing where this side has only what the other has too. */
+/** One side of a hunk for -c. It is empty if that side has only context lines. */
 function contextSide(lines: readonly string[], own: '-' | '+'): string {
   if (!lines.some((line) => line.startsWith(own))) return ''
   const changed = lines.map((line, at) => {
@@ -57,7 +57,7 @@ function contextSide(lines: readonly string[], own: '-' | '+'): string {
   return changed.filter((_, at) => lines[at]!.startsWith(' ') || lines[at]!.startsWith(own)).join('')
 }
 
-/** Both sides of each hunk, one below the other. */
+/** The context format (-c). */
 function contextDiff(before: string, after: string, context: number): string {
   const hunks = fileDiff(before, after, context).split(/^(?=@@ )/m)
   return hunks
@@ -77,7 +77,7 @@ function fileHeader(host: CommandHost, mark: string, name: string): string {
   return `${mark} ${name}\t${time}.000000000 +0000\n`
 }
 
-/** What diff was asked for, and what came on standard input. */
+/** The arguments and stdin of one diff invocation. */
 interface Asked {
   readonly args: Arguments
   readonly host: CommandHost
@@ -102,7 +102,7 @@ const isDirectory = ({ host }: Asked, name: string): boolean =>
 const textOf = ({ host, input }: Asked, name: string) =>
   name === '-' ? input : host.files.read(absolutePath(host.directory, name))
 
-/** Two files, one of which may be missing when -N says that this is an empty one. */
+/** Compares two files. With -N, a missing file counts as empty. */
 function fileDifference(asked: Asked, names: readonly string[]): Finished {
   const { args, host } = asked
   const read = names.map((name) => textOf(asked, name))
@@ -121,7 +121,7 @@ const namesIn = ({ host }: Asked, directory: string): readonly string[] => {
   return isFileFailure(names) ? [] : names
 }
 
-/** What has the same name in two directories. */
+/** Compares the entries of the same name in two directories. */
 function entryDifference(asked: Asked, [one, other]: readonly [string, string], name: string): Finished {
   const { args, host } = asked
   const [here, there] = [one, other].map((directory) => namesIn(asked, directory).includes(name))
@@ -142,7 +142,7 @@ function directoryDifference(asked: Asked, pair: readonly [string, string]): Fin
   return { out: said('out'), err: said('err'), code: Math.max(0, ...found.map(({ code = 0 }) => code)) }
 }
 
-/** A file and a directory: the file is compared with its namesake there. */
+/** When a file is compared with a directory, diff uses the file of the same name in it. */
 const namesake = (file: string, directory: string): string => `${directory}/${file.slice(file.lastIndexOf('/') + 1)}`
 
 function difference(asked: Asked): Finished {

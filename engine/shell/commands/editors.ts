@@ -1,12 +1,12 @@
 /**
- * vi and nano, as far as a shell is concerned: a program that has a file open until somebody is done with it. Whoever shows the terminal brings
- * up an editor on that file, saves into it, and ends the input.
+ * The shell side of `vi` and `nano`: a command that blocks until stdin is closed. The terminal's front end opens its
+ * own editor on the file, saves it and then sends EOF.
  *
- * Left out: editing in the terminal itself; keys, modes and command lines of either program.
+ * Left out: editing inside the terminal; the keys, modes and commands of either program.
  */
 import type { Command } from '../command.ts'
 
-/** The file that an editor's words name. */
+/** The file named in an editor's arguments. */
 export const editedPath = (argv: readonly string[]): string | undefined =>
   argv.slice(1).find((word) => !word.startsWith('-') && !word.startsWith('+'))
 

@@ -1,7 +1,7 @@
 /**
- * base64 and gzip: how Secrets carry their values, and how people read them.
+ * `base64`, used to encode and decode Secret values, and `gzip`.
  *
- * Left out: packing and unpacking of files.
+ * Left out: gzip on files; it works only on stdin.
  */
 import { decodeBase64, encodeBase64, textOfUtf8 } from '../../std/base64.ts'
 import { isGzip, gzip as pack, gunzip as unpack } from '../../std/gzip.ts'

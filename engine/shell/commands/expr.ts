@@ -1,5 +1,5 @@
 /**
- * `expr 1 + 2`: computes with words, as scripts did before shells could.
+ * The `expr` command, which evaluates its arguments as an expression: `expr 1 + 2`.
  *
  * Upstream: POSIX expr, GNU coreutils 9
  */
@@ -27,11 +27,11 @@ const isNothing = (value: Value): boolean => value === '' || /^-?0+$/.test(Strin
 
 const areNumbers = (...values: readonly Value[]): boolean => values.every((value) => /^-?\d+$/.test(String(value)))
 
-/** Numbers by their size, words by their letters. */
+/** Compares numerically if both values are integers, and as strings otherwise. */
 const order = (one: Value, other: Value): number =>
   areNumbers(one, other) ? Number(one) - Number(other) : String(one) < String(other) ? -1 : Number(one !== other)
 
-/** How far a pattern reaches from the beginning, or what its first group has found. */
+/** The length of the anchored match, or the first capture group if the pattern has one. */
 function matched(text: Value, pattern: Value): Value {
   const source = String(pattern).replaceAll(/\\([(){}])|([(){}|+?])/g, (_all, open, plain) => open ?? `\\${plain}`)
   const found = new RegExp(`^(?:${source.replace(/^\^/, '')})`).exec(String(text))
@@ -45,7 +45,7 @@ const divided = (one: Value, other: Value, by: (a: number, b: number) => number)
 
 type Operator = (one: Value, other: Value) => Value
 
-/** Those that bind the least come first. */
+/** Binary operators, from the lowest to the highest precedence. */
 const LEVELS: readonly Readonly<Record<string, Operator>>[] = [
   { '|': (one, other) => (isNothing(one) ? (isNothing(other) ? 0 : other) : one) },
   { '&': (one, other) => (isNothing(one) || isNothing(other) ? 0 : one) },
@@ -73,7 +73,7 @@ function next(words: Words): string {
   return word
 }
 
-/** Words that stand before what they are about. */
+/** Prefix keywords. */
 const FUNCTIONS: Readonly<Record<string, (words: Words) => Value>> = {
   length: (words) => String(single(words)).length,
   match: (words) => matched(single(words), single(words)),

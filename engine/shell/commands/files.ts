@@ -1,7 +1,7 @@
 /**
- * Commands about files and directories: ls, mkdir, rm, cp, mv, touch, chmod, basename, dirname, tee.
+ * File and directory commands: ls, mkdir, rm, cp, mv, touch, chmod, basename, dirname, tee.
  *
- * Left out: owners and groups other than the person, `ls` in several columns.
+ * Left out: multi-column `ls` output.
  */
 
 import type { Millis } from '../../std/time.ts'
@@ -31,7 +31,7 @@ export const withArguments = (
 
 export const pathIn = (host: CommandHost, path: string): string => absolutePath(host.directory, path)
 
-/** Does something to each operand and gathers the complaints. */
+/** Applies `act` to each operand and collects the errors. */
 export function each(
   host: CommandHost,
   operands: readonly string[],
@@ -52,21 +52,21 @@ export const permissions = (mode: number): string =>
     .map((bits) => `${bits & 4 ? 'r' : '-'}${bits & 2 ? 'w' : '-'}${bits & 1 ? 'x' : '-'}`)
     .join('')
 
-/** A directory takes a block for itself. */
+/** A directory itself takes one block. */
 const BLOCK = 4096
 
 const sizeOf = ({ kind, size, target }: FileStat): number => target?.length ?? (kind === 'directory' ? BLOCK : size)
 
-/** In kilobytes: whole blocks. */
+/** The disk usage in KiB, rounded up to whole blocks. */
 const roomFor = (stat: FileStat): number => (Math.ceil(sizeOf(stat) / BLOCK) * BLOCK) / 1024
 
-/** As GNU's `ls` shows it; what is old has its year. */
+/** GNU `ls` shows the year instead of the time for files older than six months. */
 const HALF_A_YEAR: Millis = 15_778_476_000
 
 const longTime = (modified: Millis, now: Millis): string =>
   dateText(modified, now - modified > HALF_A_YEAR ? '%b %e  %Y' : '%b %e %H:%M')
 
-/** In columns as wide as the widest of them. */
+/** Formats `ls -l` lines with aligned sizes. */
 function longLines(names: readonly string[], stats: readonly FileStat[], now: Millis): readonly string[] {
   const width = Math.max(0, ...stats.map((stat) => String(sizeOf(stat)).length))
   return names.map((name, at) => {
@@ -90,7 +90,7 @@ function listed(host: CommandHost, path: string, names: readonly string[], args:
 
 const DIRECTORY: FileStat = { kind: 'directory', mode: 0o755, size: 0, modified: 0 }
 
-/** Files come first, then each directory under its name, with an empty line before it. */
+/** Prints files first, then each directory under a heading. */
 export const ls = withArguments('List a directory.', { flags: 'laA1hRtrd', long: { all: 'a' } }, (args, host) => {
   const problems: string[] = []
   const files: string[] = []
@@ -123,7 +123,7 @@ function makeWithParents(host: CommandHost, path: string): string | undefined {
   return undefined
 }
 
-/** Octal, or changes of what there was. */
+/** Parses an octal or symbolic mode. */
 const modeBits = (mode: string, before: number): number | undefined =>
   /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : changedMode(mode, before)
 
@@ -220,7 +220,7 @@ const MAY: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111 }
 const bitsOf = (letters: string, bits: Readonly<Record<string, number>>): number =>
   [...letters].reduce((all, letter) => all | bits[letter]!, 0)
 
-/** `u+x,go-w`, `=r`; undefined when it is nothing of the kind. */
+/** Applies a symbolic mode such as `u+x,go-w` or `=r`. Returns undefined if it is invalid. */
 function changedMode(words: string, mode: number): number | undefined {
   if (!/^[ugoa]*[-+=][rwx]*(,[ugoa]*[-+=][rwx]*)*$/.test(words)) return undefined
   return words.split(',').reduce((before, word) => {

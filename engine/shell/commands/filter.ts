@@ -1,5 +1,6 @@
 /**
- * The pattern of a text filter: options, then files or standard input, then a function from their texts to what is printed.
+ * A builder for text filters. It parses options, reads the files or stdin, and passes their content to a function that
+ * produces the output.
  */
 import { afterInput, type Command, type CommandHost, type Finished } from '../command.ts'
 import { type Arguments, type Grammar, type NamedText, readArguments, readFiles, usage } from './arguments.ts'
@@ -9,11 +10,11 @@ export interface Filter {
   readonly grammar: Grammar
   /** How many operands come before the files: 1 for `grep PATTERN`. */
   readonly leading?: number | ((args: Arguments) => number)
-  /** It looks for its files itself, and never reads what comes in. */
+  /** Whether the command opens its files itself and never reads stdin. */
   readonly findsFiles?: (args: Arguments) => boolean
-  /** With what it ends when a file cannot be read; 1 when nothing is said. */
+  /** The exit code if a file cannot be read; 1 by default. */
   readonly unreadable?: number
-  /** Whether nothing is said of it. */
+  /** Whether to suppress errors about unreadable files. */
   readonly isSilent?: (args: Arguments) => boolean
   readonly run: (texts: readonly NamedText[], args: Arguments, host: CommandHost) => Finished
 }
@@ -30,7 +31,7 @@ function needsInput(filter: Filter, host: CommandHost): boolean {
 
 const isHelp = (host: CommandHost): boolean => host.argv[1] === '--help'
 
-/** `Usage:` from the grammar, for `--help`. */
+/** Generates the `--help` text from the option specification. */
 function help(filter: Filter, host: CommandHost): string {
   const { flags = '', values = '', long = {} } = filter.grammar
   const name = (letter: string) => Object.keys(long).find((key) => long[key] === letter)

@@ -1,8 +1,8 @@
 /**
- * find: walks through directories, and asks of everything it meets whether an expression holds.
+ * The `find` command: walks directory trees and evaluates an expression for each entry.
  *
  * Upstream: GNU findutils 4
- * Left out: -prune, -printf, -regex, owners, times other than that of the last change.
+ * Left out: -prune, -printf, -regex, ownership tests, times other than mtime.
  */
 import { absolutePath, type Command, type CommandHost, type FileStat, isFileFailure, ownKind } from '../command.ts'
 import { matchesPattern } from '../pattern.ts'
@@ -32,7 +32,7 @@ function walk(host: CommandHost, path: string, depth: number): Found[] {
 
 const nameOf = (path: string): string => path.replace(/\/+$/, '').replace(/^.*\//, '') || path
 
-/** `3`, `+3` and `-3`: exactly, more, less. */
+/** Compares with a numeric argument: `3` is exactly, `+3` more and `-3` less. */
 function isCount(asked: string, value: number): boolean {
   const count = Math.abs(Number.parseInt(asked, 10))
   return asked.startsWith('+') ? value > count : asked.startsWith('-') ? value < count : value === count
@@ -45,7 +45,7 @@ const KINDS: Readonly<Record<string, string>> = { f: 'file', d: 'directory', l: 
 
 const [MINUTE, DAY] = [60_000, 86_400_000]
 
-/** What is asked with a word behind it. */
+/** Tests that take one argument. */
 const TESTS: Readonly<Record<string, (found: Found, value: string, host: CommandHost) => boolean>> = {
   '-name': ({ path }, value) => matchesPattern(nameOf(path), value),
   '-iname': ({ path }, value) => matchesPattern(nameOf(path).toLowerCase(), value.toLowerCase()),
@@ -61,7 +61,7 @@ const TESTS: Readonly<Record<string, (found: Found, value: string, host: Command
     isCount(value, Math.ceil((stat.kind === 'directory' ? 8 * BLOCK : stat.size) / (UNITS[value.at(-1)!] ?? BLOCK))),
 }
 
-/** What is done with what was found. */
+/** The actions collected during the walk. */
 interface Deeds {
   readonly printed: string[]
   readonly deleted: string[]
@@ -70,13 +70,13 @@ interface Deeds {
 
 type Expression = (found: Found, deeds: Deeds) => boolean
 
-/** Thrown while an expression is read. */
+/** Creates the error that the parser throws. */
 const wrong = (text: string): { readonly find: string } => ({ find: text })
 
 interface Reading {
   readonly words: string[]
   readonly host: CommandHost
-  /** Nothing is printed by itself when something else is to be done. */
+  /** Whether the expression has an action, which disables the implicit -print. */
   isActing: boolean
 }
 
@@ -149,7 +149,7 @@ function readAny(reading: Reading): Expression {
 
 const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
 
-/** What is in a directory goes before it. */
+/** Deletes children before their directory. */
 const remove = (host: CommandHost, paths: readonly string[]): readonly string[] =>
   paths.toReversed().flatMap((path) => {
     const failed = host.files.remove(absolutePath(host.directory, path))

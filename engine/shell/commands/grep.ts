@@ -1,8 +1,8 @@
 /**
- * grep: lines that match a pattern.
+ * The `grep` command.
  *
  * Upstream: GNU grep 3
- * Left out: back-references in basic patterns beyond what JavaScript has, `-P` beyond it, `-r` over links, colours, `-z`.
+ * Left out: back-references and `-P` features that JavaScript lacks, `-r` through symlinks, colors, `-z`.
  */
 import { absolutePath, type Command, type CommandHost, type Finished, isFileFailure } from '../command.ts'
 import { type Arguments, type Grammar, joinLines, linesOf, type NamedText, readArguments } from './arguments.ts'
@@ -20,10 +20,12 @@ const CLASSES: Readonly<Record<string, string>> = {
   punct: '!-\\/:-@\\[-`{-~',
 }
 
-/** In a basic expression `^` is an anchor only where a part begins, and `$` where one ends. */
+/**
+ * In a basic regular expression, `^` is an anchor only at the start of a subexpression, and `$` only at the end of one.
+ */
 const ANCHORS = /\\[(|]\^|\[\^?|\\.|\^|\$(?!$|\\[)|])/g
 
-/** A POSIX regular expression as JavaScript writes it. In a basic one `\+ \? \| \( \) \{ \}` are the operators. */
+/** Translates a POSIX regular expression to JavaScript. In basic syntax, `\+ \? \| \( \) \{ \}` are the operators. */
 export function regularSource(pattern: string, extended: boolean): string {
   const classes = pattern.replace(/\[:(\w+):\]/g, (whole, name) => CLASSES[name] ?? whole)
   const words = classes.replace(/\\[<>]/g, '\\b')
@@ -56,7 +58,7 @@ interface Hit {
   readonly hit: boolean
 }
 
-/** Matching lines with what `-A`, `-B` and `-C` ask for around them; undefined marks a gap. */
+/** Matching lines with their `-A`, `-B` and `-C` context; undefined marks a gap. */
 function around(lines: readonly Hit[], before: number, after: number): (Hit | undefined)[] {
   const shown: (Hit | undefined)[] = []
   let last = -1
@@ -106,7 +108,7 @@ function searchText(
 
 const isRecursive = ({ flags }: Arguments): boolean => flags.has('r') || flags.has('R')
 
-/** With `-r`, directories stand for the files below them. */
+/** Reads all files under a path, for `-r`. */
 function below(host: CommandHost, path: string): NamedText[] {
   const absolute = absolutePath(host.directory, path)
   const names = host.files.list(absolute)
@@ -167,7 +169,7 @@ const given = ({ argv }: CommandHost): Arguments => {
 }
 
 export const grep = streaming(GREP, {
-  /** But with numbers of lines, or others around those that are found. */
+  /** Line numbers, counts and context need the whole input. */
   isLineByLine: (host) => {
     const { flags, values } = given(host)
     return !/[nclLq]/.test([...flags].join('')) && !/[ABCm]/.test(Object.keys(values).join(''))
@@ -181,7 +183,7 @@ export const grep = streaming(GREP, {
   },
 })
 
-/** The same with an option that is always on. */
+/** A variant of grep with an implied option. */
 const always = (option: string): Command => ({
   ...grep,
   run: (state, input, host) => {

@@ -1,5 +1,5 @@
 /**
- * `hexdump -C`: bytes beside the letters that they stand for. So one sees whether a Secret lies in etcd as it was written.
+ * `hexdump -C`, used to check whether a Secret is stored in etcd encrypted or as plain text.
  *
  * Left out: other formats.
  */
@@ -20,12 +20,12 @@ function row(bytes: readonly number[]): string {
   return `${numbers.padEnd(3 * WIDTH)}  |${bytes.map(letterOf).join('')}|`
 }
 
-/** An archive comes as one letter for each of its bytes. */
+/** Archives are binary strings with one character per byte; other text is UTF-8. */
 const isArchive = (text: string): boolean => text.includes('\0') && !/[^\0-\xff]/.test(text)
 
 export const bytesOf = (text: string): readonly number[] => (isArchive(text) ? bytesIn(text) : utf8Bytes(text))
 
-/** Rows like the one before are one star. */
+/** Repeated rows are collapsed into `*`. */
 function dumped(bytes: readonly number[]): readonly string[] {
   const lines: string[] = []
   let last = ''

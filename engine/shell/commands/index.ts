@@ -1,4 +1,4 @@
-/** The commands every shell here has, in a container and at the learner's terminal alike. */
+/** The commands available in every shell, both in containers and in the user's terminal. */
 import type { Command } from '../command.ts'
 import { awk } from './awk/awk.ts'
 import { chown } from './chown.ts'

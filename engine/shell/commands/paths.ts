@@ -1,8 +1,8 @@
 /**
- * Commands about where files are and what is known of them: readlink, realpath, ln, mktemp, stat.
+ * Commands for links, paths and file metadata: readlink, realpath, ln, mktemp, stat.
  *
  * Upstream: GNU coreutils 9
- * Left out: hard links, which are copies here; of `stat` all but names, sizes, rights, kinds and times.
+ * Left out: hard links (`ln` copies the file); `stat` fields other than name, size, mode, type, owner and mtime.
  */
 import { EPOCH } from '../../std/time.ts'
 import {
@@ -20,10 +20,10 @@ import { dateText } from './time.ts'
 
 const linkAt = ({ files }: CommandHost, path: string): string | undefined => files.stat(path)?.target
 
-/** More links than this lead in a circle. */
+/** More symlinks than this indicate a loop. */
 const MOST_LINKS = 40
 
-/** Where a path leads when all links on the way are followed. */
+/** Resolves all symlinks in a path. */
 function realPath(host: CommandHost, path: string, links = 0): string | undefined {
   let [at, left] = ['', path.split('/').filter(Boolean)]
   while (left.length > 0) {
@@ -80,7 +80,7 @@ export const ln = withArguments(
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
 
-/** Each X at the end becomes a letter that was drawn. */
+/** Replaces the trailing Xs with random characters. */
 const drawn = (template: string, { draw, now }: CommandHost): string =>
   template.replace(/X+$/, (marks) =>
     [...marks].map((_mark, at) => LETTERS[Math.floor(draw('mktemp', template, now(), at) * LETTERS.length)]).join(''),
@@ -113,7 +113,7 @@ const ownersOf = ({ owner = 'root root' }: FileStat): readonly string[] => {
 
 const timeText = ({ modified }: FileStat): string => dateText(modified, '%Y-%m-%d %H:%M:%S.000000000 +0000')
 
-/** `stat -c`: what stands behind each `%`. */
+/** The format specifiers of `stat -c`. */
 const FIELDS: Readonly<Record<string, (stat: FileStat, name: string) => string | number>> = {
   a: modeDigits,
   A: modeText,

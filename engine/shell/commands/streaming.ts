@@ -1,29 +1,29 @@
 /**
- * Behind a pipe into which something writes on and on, as in `kubectl logs -f web | grep error`, a filter tells of each line as it comes, and `head`
- * ends when it has what it wants.
+ * Streaming for filters that read from a long-running pipe, as in `kubectl logs -f web | grep error`. Lines are
+ * processed as they arrive, and commands such as `head` exit once they have enough input.
  */
 import type { Command, CommandHost, CommandOutput } from '../command.ts'
 
 interface Reading {
-  /** Without what has been dealt with. */
+  /** The input that has not been processed yet. */
   readonly text: string
-  /** How the command would have ended so far. */
+  /** The exit code so far. */
   readonly code?: number
 }
 
 export interface Streaming {
-  /** Whether lines have nothing to do with each other. */
+  /** Whether each line can be processed independently. */
   readonly isLineByLine?: (host: CommandHost) => boolean
-  /** Whether more would change nothing. `end`: what the command comes to if there is no more. */
+  /** Whether more input would not change the result. `end` returns the result for the input so far. */
   readonly hasEnough?: (host: CommandHost, text: string, end: () => CommandOutput) => boolean
 }
 
 const NEVER = (): boolean => false
 
-/** One line that was found is enough for success. */
+/** Keeps the lowest exit code, so that one matching line means success. */
 const better = (one: number | undefined, other: number): number => Math.min(one ?? other, other)
 
-/** `command`: reads all of its input, and then does everything at once. */
+/** Adds streaming to a command that buffers all of its input. */
 export function streaming(command: Command, { isLineByLine = NEVER, hasEnough = NEVER }: Streaming): Command {
   const endWith = (text: string, host: CommandHost): CommandOutput =>
     command.run(text, { type: 'input', text: '', end: true }, host)[1]

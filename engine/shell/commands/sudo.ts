@@ -1,11 +1,11 @@
 /**
- * `sudo`, where nobody needs leave: it runs what it is given, with the variables before it.
+ * `sudo`. It runs the command with any leading variable assignments and changes no privileges.
  *
- * Left out: `-u` changes nothing; a shell of root would be the same as this one.
+ * Left out: `-u` has no effect; root shells (`-i`, `-s`).
  */
 import { handingOver } from '../command.ts'
 
-/** Options that come with a word of their own. */
+/** Options that take a value. */
 const TAKING_VALUES = /^(-[ugCDhpRTU]|--(user|group|host|prompt))$/
 
 function givenTo(argv: readonly string[]): readonly string[] {

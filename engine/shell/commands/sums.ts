@@ -1,5 +1,5 @@
 /**
- * md5sum, sha1sum, sha256sum, sha512sum: the digest of each file, or with `-c` whether files are those of a list.
+ * md5sum, sha1sum, sha256sum and sha512sum: print checksums, or verify them with `-c`.
  *
  * Upstream: GNU coreutils 9
  */

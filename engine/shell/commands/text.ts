@@ -1,8 +1,8 @@
 /**
- * The small filters that people put behind a pipe: head, tail, wc, sort, uniq, cut, tr, rev, tac, nl, paste, column.
+ * Text filters: cat, head, tail, wc, sort, uniq, cut, tr, rev, tac, nl, paste, column.
  *
  * Upstream: GNU coreutils 9
- * Left out: sorting by locale, byte counts of `head` and `tail` above what `-c N` says.
+ * Left out: locale-aware sorting; forms of `head -c` and `tail -c` other than a plain count.
  */
 import { byteLength } from '../../std/byte-length.ts'
 import { restOf } from '../../std/rest-of.ts'
@@ -17,7 +17,7 @@ const allText = (texts: readonly NamedText[]): string => texts.map(({ text }) =>
 
 const allLines = (texts: readonly NamedText[]): string[] => texts.flatMap(({ text }) => linesOf(text))
 
-/** Under a heading each, when there are several files. */
+/** Prints a heading for each file if there are several. */
 const perFile = (texts: readonly NamedText[], quiet: boolean, show: (text: string) => string): string =>
   texts
     .map(({ name, text }, index) =>
@@ -33,7 +33,7 @@ const withCount = (argv: readonly string[]): string[] =>
     return argv[0] === 'tail' && /^\+\d+$/.test(arg) ? ['-n', arg] : [arg]
   })
 
-/** With their ends: the last may have none. */
+/** Splits into lines and keeps the newlines. */
 const wholeLines = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 
 const counted = (command: Command): Command => ({
@@ -57,7 +57,7 @@ const firstLines = filter({
   }),
 })
 
-/** Without the last lines: for that one has to know which they are. */
+/** Whether `head` has enough input. A negative count needs all of it. */
 const isFull = ({ argv }: CommandHost, text: string): boolean => {
   const args = readArguments(argv, HEAD)
   if (typeof args === 'string') return true
@@ -87,10 +87,10 @@ const endOfFiles = filter(TAIL)
 
 const LOOK_AGAIN = 1000
 const NEVER = 1e12
-/** Nothing is ever added to this one, and many containers wait for it. */
+/** /dev/null never grows, so the common `tail -f /dev/null` is not polled. */
 const EMPTY = '/dev/null'
 
-/** What files have got since; `lengths` says how much of each was shown. */
+/** Reads what was appended to each file. `lengths` holds the offsets already printed. */
 function grown(host: CommandHost, lengths: readonly number[], names: readonly string[]): readonly [number[], string] {
   let out = ''
   const now = names.map((name, at) => {
@@ -102,7 +102,7 @@ function grown(host: CommandHost, lengths: readonly number[], names: readonly st
   return [now, out]
 }
 
-/** With -f it stays, and prints what is written to the files. */
+/** With -f, tail keeps running and prints appended data. */
 const following: Command = {
   ...endOfFiles,
   run: (state, input, host) => {
@@ -122,7 +122,7 @@ const following: Command = {
 
 export const tail = counted(following)
 
-/** There are no keys to turn pages with: the terminal scrolls. */
+/** `less` does not page, because the terminal has its own scrollback. */
 export const less = filter({
   about: 'Show a file; the terminal itself scrolls.',
   grammar: { flags: 'RSNFXeiMr' },
@@ -189,7 +189,7 @@ export const wc = filter({
   },
 })
 
-/** `-k 2,3nr`: from which field to which, and how. */
+/** A sort key such as `-k 2,3nr`: a field range and its ordering flags. */
 interface SortKey {
   readonly from: number
   readonly to: number
@@ -234,7 +234,7 @@ function compareBy(flags: string, left: string, right: string): number {
   return sign * compareTexts(left, right)
 }
 
-/** The first line that stands too late. */
+/** `sort -c`: reports the first line that is out of order. */
 function disorder({ name, text }: NamedText, compare: (a: string, b: string) => number): Finished {
   const lines = linesOf(text)
   const at = lines.findIndex((line, index) => index > 0 && compare(lines[index - 1]!, line) > 0)
@@ -298,7 +298,7 @@ export const uniq = filter({
   },
 })
 
-/** `1,3-5,7-` as a test of a position, counted from 1. */
+/** Parses a list such as `1,3-5,7-` into a predicate on 1-based positions. */
 function positions(list: string): (position: number) => boolean {
   const ranges = list.split(',').map((range) => {
     const [from = '', to] = range.split('-')
@@ -356,7 +356,7 @@ const CLASSES: Readonly<Record<string, string>> = {
   punct: '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~',
 }
 
-/** `a-z`, `[:upper:]`, `\n` as the letters they stand for. */
+/** Expands a set such as `a-z`, `[:upper:]` or `\n` to its characters. */
 function lettersOf(set: string): string[] {
   const plain = set
     .replace(
@@ -394,7 +394,7 @@ const translate = (text: string, flags: ReadonlySet<string>, first: string, seco
   return changed.filter((letter, at) => letter !== changed[at - 1] || !squeezed.has(letter)).join('')
 }
 
-/** It reads standard input only: its operands are sets, never files. */
+/** tr reads only stdin; its operands are sets. */
 export const tr = streaming(
   filter({
     about: 'Translate (SET1 SET2), delete (-d SET1) or squeeze (-s) characters of standard input.',
@@ -441,7 +441,7 @@ export const column = filter({
   },
 })
 
-/** What cannot be seen: `^I` for a tab, `$` at the end. */
+/** Shows tabs as `^I` and line ends as `$`. */
 const seen = (line: string, ends: boolean, tabs: boolean): string =>
   (tabs ? line.replaceAll('\t', '^I') : line) + (ends ? '$' : '')
 

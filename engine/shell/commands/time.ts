@@ -1,7 +1,7 @@
 /**
- * Commands about time and other commands: sleep, date, seq, yes, watch, xargs, timeout, time says how long, env.
+ * Commands that deal with time or run other commands: sleep, date, seq, yes, watch, xargs, timeout, time, env.
  *
- * Left out: `date` formats beyond the common letters, `sleep` of weeks; commands of `xargs -P` run one after another.
+ * Left out: uncommon `date` format specifiers; parallelism in `xargs -P`.
  */
 import { MONTHS } from '../../std/months.ts'
 import { EPOCH, type Millis, parseUnix, timestamp } from '../../std/time.ts'
@@ -67,7 +67,7 @@ function dateParts(now: Millis): Readonly<Record<string, string>> {
   return { ...parts, ...more, '%': '%', n: '\n' }
 }
 
-/** An instant in words, as `date +FORMAT` prints it. */
+/** Formats a time like `date +FORMAT`. */
 export function dateText(now: Millis, format: string): string {
   const parts = dateParts(now)
   return format.replace(/%(.)/g, (whole, letter) => parts[letter] ?? whole)
@@ -89,7 +89,10 @@ const INSTANT = /^(?:@(\d+)|(\d{4}-\d\d-\d\d)(?:[t ](\d\d:\d\d)(:\d\d)?(?:\.\d+)
 
 const SPAN = /^([-+]? *\d+) *([a-z]+?)s?( +ago)?(?: |$)/
 
-/** `2026-01-05 09:00`, `@1767603600`, `tomorrow`, `3 days ago`, and such spans one after another; undefined when it is none of them. */
+/**
+ * Parses `2026-01-05 09:00`, `@1767603600`, `tomorrow` or `3 days ago`, followed by any number of offsets. Returns
+ * undefined if it is invalid.
+ */
 function instantIn(words: string, now: Millis): Millis | undefined {
   const text = words.trim().toLowerCase()
   const [whole = '', unix, day, clock = '00:00', second = ':00', zone = 'z'] = INSTANT.exec(text) ?? []
@@ -124,7 +127,7 @@ export const date = atOnce((host) => {
 
 const decimals = (word: string): number => word.split('.')[1]?.length ?? 0
 
-/** In front of its numbers, of which the first may be below zero. */
+/** Consumes seq's options. They are parsed here because the first operand may be negative. */
 function seqOptions(words: string[]): Readonly<Record<string, string>> {
   const options: Record<string, string> = {}
   for (let found = /^-([wsf])(.*)/.exec(words[0] ?? ''); found; found = /^-([wsf])(.*)/.exec(words[0] ?? '')) {
@@ -153,7 +156,7 @@ export const seq = atOnce((host) => {
   return { out: shown.length > 0 ? `${shown.join(s)}\n` : '' }
 }, 'Count: seq LAST, seq FIRST LAST, seq FIRST STEP LAST.')
 
-/** It never ends by itself, so it must not keep the whole cluster busy. */
+/** `yes` never exits, so it is throttled to keep the simulation responsive. */
 const BETWEEN_YES: Millis = 100
 
 export const yes: Command<null> = {
@@ -169,7 +172,7 @@ interface Watching {
   readonly interval: Millis
 }
 
-/** Clears the screen and shows what a command prints, every two seconds. */
+/** Clears the screen and reruns a command at an interval, two seconds by default. */
 export const watch: Command<Watching> = {
   about: 'Rerun a command every 2 seconds; -n SECONDS.',
   run: (state, input, host) => {
@@ -182,7 +185,7 @@ export const watch: Command<Watching> = {
   },
 }
 
-/** The command behind watch's own options. */
+/** The command that follows watch's own options. */
 function watched(host: CommandHost): readonly string[] {
   const args = host.argv.slice(1)
   while (args[0]?.startsWith('-')) args.splice(0, /^(-n|--interval)$/.test(args[0]) ? 2 : 1)
@@ -210,7 +213,7 @@ interface Feeding {
   readonly code: number
 }
 
-/** Runs a command with arguments from standard input. */
+/** Runs a command with arguments from stdin. */
 export const xargs: Command<Feeding> = {
   about: 'Run a command with arguments read from standard input; -n COUNT, -I NAME.',
   run: (state, input, host) => {
@@ -231,14 +234,14 @@ export const xargs: Command<Feeding> = {
   },
 }
 
-/** One after another is one of the orders in which several may run at once, so `-P` changes nothing. */
+/** `-P` is ignored, because running sequentially is one valid interleaving. */
 const FEEDING = {
   flags: 'r0i',
   values: 'nLIdP',
   long: { 'no-run-if-empty': 'r', null: '0', 'max-args': 'n', delimiter: 'd', 'max-procs': 'P' },
 }
 
-/** `-i{}` is the older way to write `-I {}`. */
+/** `-i{}` is the deprecated form of `-I {}`. */
 function feedingOf({ argv }: CommandHost): Arguments | string {
   const read = readArguments(
     argv.map((word, at) => (at === 1 ? word.replace(/^-i(?=.)/, '-I') : word)),
@@ -249,7 +252,7 @@ function feedingOf({ argv }: CommandHost): Arguments | string {
   return most === undefined || /^[1-9]\d*$/.test(most) ? read : `xargs: invalid number "${most}"`
 }
 
-/** What makes one argument: a word, a line, or what stands between two delimiters. */
+/** Splits the input into items: words, lines or delimited fields. */
 function itemsIn(text: string, { flags, values }: Arguments, isByLine: boolean): readonly string[] {
   const delimiter = flags.has('0') ? '\0' : values.d?.replace('\\n', '\n')
   if (delimiter) return text.split(delimiter).slice(0, text === '' || text.endsWith(delimiter) ? -1 : undefined)
@@ -301,7 +304,7 @@ export const timeout: Command<null> = {
   },
 }
 
-/** The values of the names that are asked for; it fails when one of them is not set. */
+/** Prints the named variables and fails if any of them is unset. */
 export const printenv = atOnce(({ argv, environment }) => {
   const names = argv.length > 1 ? argv.slice(1) : Object.keys(environment)
   const set = names.filter((name) => environment[name] !== undefined)
@@ -313,7 +316,7 @@ const ASSIGNMENT = /^(\w+)=(.*)$/s
 
 const ENV = { flags: 'i', values: 'u', lines: 'u', long: { 'ignore-environment': 'i', unset: 'u' } }
 
-/** `env -i -u B A=1 COMMAND`: the environment as it is changed, and what is to run in it. */
+/** Applies `env -i -u B A=1 COMMAND`. Returns the new environment and the command. */
 function changedEnvironment(
   { environment }: CommandHost,
   { flags, values, operands }: Arguments,
@@ -328,7 +331,7 @@ function changedEnvironment(
   return [changed, rest]
 }
 
-/** Alone it prints the environment. */
+/** Without a command, it prints the environment. */
 export const env = handingOver((host) => {
   const read = readArguments(host.argv, ENV, 1)
   if (typeof read === 'string') return { stderr: `${read}\n`, exit: 125 }

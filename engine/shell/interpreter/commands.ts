@@ -32,7 +32,7 @@ const wordsNeeded = (node: Node): readonly Word[] => {
   }
 }
 
-/** `[[ a && "$(b)" ]]` runs b only if that still matters. */
+/** `[[ a && "$(b)" ]]` short-circuits, so b runs only if it is needed. */
 const wordsOfNode =
   (work: Work, task: Task, node: Node) =>
   (outputs: readonly string[]): readonly Word[] =>
@@ -44,7 +44,7 @@ export const advanceNode: Advance<'node'> = (work, task, frame) => {
   const { child } = frame
   try {
     const outputs = substituted(work, task, frame, wordsOfNode(work, task, frame.node))
-    // Where the next of several substitutions has begun, it must be given its turn.
+    // Starting the next substitution counts as progress, so that its task is scheduled.
     if (!outputs) return frame.child !== child
     startNode(work, task, frame.node, expansionFor(work, task, outputs))
   } catch (thrown) {
@@ -73,10 +73,10 @@ function startNode(work: Work, task: Task, node: Node, expansion: Expansion): vo
   start()
 }
 
-/** As it could be typed. */
+/** Quotes a word for display. */
 const shown = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
 
-/** With `set -x` a shell tells what it does, and how deep inside of substitutions. */
+/** Prints the `set -x` trace, with one more `+` for each level of substitution. */
 function trace(work: Work, task: Task, text: string): void {
   if (task.scope.options.xtrace) write(work, task, 2, `${'+'.repeat(1 + (task.scope.depth ?? 0))} ${text}\n`)
 }
@@ -88,7 +88,7 @@ function refuse(work: Work, task: Task, text: string): void {
 
 type Compound = Exclude<Node, { is: 'simple' | 'function' }>
 
-/** Expands what a compound command needs, and says how to begin it. */
+/** Expands the words of a compound command and returns a function that starts it. */
 function compound(task: Task, node: Compound, expansion: Expansion, work: Work): () => void {
   switch (node.is) {
     case 'group':
@@ -134,7 +134,10 @@ function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: str
   if (clause) task.frames.push(scriptFrame(clause.body))
 }
 
-/** What an assignment comes to, and how it is done: what follows it may still use what was before. */
+/**
+ * Expands an assignment and returns a function that applies it, so that the rest of the command still sees the old
+ * value.
+ */
 function assigned(task: Task, one: Assignment, expansion: Expansion): readonly [string, string, () => void] {
   const { name, adds, index, list } = one
   const { scope } = task

@@ -11,17 +11,17 @@ export interface ShellHost {
   readonly draw: Draw
   readonly command: (name: string) => Command | undefined
   readonly commandNames: () => readonly string[]
-  /** What to do instead of a program that is not there. */
+  /** Returns a hint to print when a command is not found. */
   readonly insteadOf?: (name: string) => string | undefined
-  /** How a shell other than bash says that there is no such program. */
+  /** The "command not found" message of a shell other than bash. */
   readonly notFound?: (name: string) => string | undefined
-  /** Its `echo` always reads `\\n` as the end of a line. */
+  /** Whether `echo` interprets escapes without `-e`, as in dash. */
   readonly echoesEscapes?: boolean
-  /** How it says that a redirect leads nowhere. */
+  /** The message for a failed redirection in a shell other than bash. */
   readonly notOpened?: (path: string, failure: string, mode: 'read' | 'write') => string | undefined
-  /** Sends a signal to a process that this shell did not start; false when there is none of that number. */
+  /** Signals a process that this shell did not start. Returns false if the PID does not exist. */
   readonly kill?: (pid: number, signal: string) => boolean
-  /** A person types at it. */
+  /** Whether the shell is attached to a user's terminal. */
   readonly interactive: boolean
   readonly columns: number
   readonly rows: number
@@ -32,7 +32,7 @@ export type ShellInput =
   | { readonly type: 'typed'; readonly text: string }
   | { readonly type: 'endOfInput' }
   | { readonly type: 'interrupt' }
-  /** A signal for which a trap was set; the trap runs when the command in front has ended. */
+  /** A trapped signal. The trap runs after the foreground command exits. */
   | { readonly type: 'trapped'; readonly script: Script }
 
 export interface Printed {
@@ -42,17 +42,17 @@ export interface Printed {
 
 export interface ShellOutput {
   readonly printed: readonly Printed[]
-  /** When it wants to go on by itself. */
+  /** The time of the next timer. */
   readonly wakeAt: Millis | undefined
-  /** Something in front reads what is typed. */
+  /** Whether a foreground command is waiting for terminal input. */
   readonly reads: boolean
-  /** It could go on at once, and wants to as soon as the time for so many steps has passed. */
+  /** Whether the step budget ran out. The shell should be resumed after TIME_FOR_STEPS. */
   readonly isBusy: boolean
-  /** The exit code, when nothing is left to do. */
+  /** The exit code, once the script has finished. */
   readonly done: number | undefined
 }
 
-/** The working copy of a shell while it runs; nobody else sees it. */
+/** The mutable working copy of a shell during one `resume` call. */
 export interface Work {
   /** Builtins such as `exec` start commands, and commands include builtins, so this is passed instead of imported. */
   readonly startCommand: (

@@ -3,7 +3,7 @@ import { runText } from '../run-text.ts'
 import { MAIN, type Task } from '../state.ts'
 import type { Work } from './context.ts'
 
-/** `set -e`: ends the task when a command fails that nobody asks about. */
+/** `set -e`: exits the task if a command fails outside a condition or an `&&`/`||` list. */
 export function failFast(work: Work, task: Task): boolean {
   if (!task.scope.options.errexit || isAskedAbout(task)) return true
   endTask(work, task, task.scope.lastCode)
@@ -18,7 +18,7 @@ const isAskedAbout = (task: Task): boolean =>
     return item !== undefined && frame.pipeline < item.pipelines.length
   })
 
-/** Ends a task, with its EXIT trap. The main task of a shell at which a person sits goes on. */
+/** Ends a task after running its EXIT trap. The main task stays alive so that an interactive shell can continue. */
 export function endTask(work: Work, task: Task, code: number): void {
   task.frames = []
   task.scope.lastCode = code
@@ -27,7 +27,7 @@ export function endTask(work: Work, task: Task, code: number): void {
   else exited(work, code)
 }
 
-/** Begins the EXIT trap, if there is one that has not run. */
+/** Starts the EXIT trap if it is set and has not run. */
 export function saysGoodbye(work: Work, task: Task): boolean {
   const trap = task.scope.traps.EXIT
   if (!trap) return false
@@ -42,5 +42,5 @@ const exited = (work: Work, code: number): void => {
   exits.set(work, code)
 }
 
-/** Shells whose `exit` was called, while they run. */
+/** The exit codes of shells that called `exit` during the current `resume`. */
 export const exits = new WeakMap<Work, number>()

@@ -32,7 +32,7 @@ export function startCommand(
   task.frames.push({ is: 'program', name: commandName(name), argv, environment, ...idle, state: null })
 }
 
-/** What a shell does itself and there are programs for all the same: `/bin/echo`. */
+/** Builtins that can also be invoked by path, such as `/bin/echo`. */
 const ALSO_PROGRAMS: ReadonlySet<string> = new Set(['[', 'echo', 'false', 'kill', 'printf', 'pwd', 'test', 'true'])
 
 /** `/bin/sleep` and `sleep` are the same program. */
@@ -41,7 +41,7 @@ const commandName = (name: string): string => name.replace(/^\/(usr\/)?(local\/)
 export const isThere = (work: Work, task: Task, name: string): boolean =>
   name in BUILTINS || work.host.command(commandName(name)) !== undefined || scriptNamed(work, task, name) !== undefined
 
-/** A script may be run like a program, by its path or from the PATH. */
+/** Finds an executable script by its path or on the PATH. */
 function scriptNamed({ host: { files } }: Work, { scope }: Task, name: string): string | undefined {
   const places = name.includes('/')
     ? [name]

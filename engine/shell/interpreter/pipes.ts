@@ -22,7 +22,7 @@ export const hasWriter = (work: Work, pipe: number): boolean =>
 export const hasReader = (work: Work, pipe: number): boolean =>
   [...work.tasks.values()].some((task) => isRunning(task) && holds(task, pipe, false))
 
-/** Writes to a channel of a task; false when nobody reads any more. */
+/** Writes to a task's file descriptor. Returns false on a broken pipe. */
 export function write(work: Work, task: Task, descriptor: number, text: string): boolean {
   if (text === '') return true
   const channel = task.channels[descriptor] ?? { to: 'nothing' }
@@ -34,7 +34,7 @@ export function write(work: Work, task: Task, descriptor: number, text: string):
   return true
 }
 
-/** Pipes from here on are read by the shell itself: the output of a substitution. */
+/** Pipes with IDs from this value up capture substitution output and are read by the shell itself. */
 export const FIRST_CAPTURE = 1_000_000
 
 export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
@@ -53,7 +53,7 @@ export function textPipe(work: Work, text: string): Channel {
   return { to: 'pipe', pipe }
 }
 
-/** The text that a task may read from, and whether more will come; a way to put back what it leaves. */
+/** Returns a task's pending input, whether it is at EOF, and a function that puts back the unread rest. */
 export function inputOf(work: Work, task: Task): { text: string; end: boolean; leave: (rest: string) => void } {
   const channel = task.channels[0] ?? { to: 'nothing' }
   if (channel.to === 'pipe') {
@@ -69,7 +69,7 @@ export function inputOf(work: Work, task: Task): { text: string; end: boolean; l
     : { text: '', end: true, leave: () => {} }
 }
 
-/** What there is for a program to read: undefined when it must wait. */
+/** Consumes the pending input of a program. Returns undefined if the read would block. */
 export function takeInput(work: Work, task: Task): { text: string; end: boolean } | undefined {
   const channel = task.channels[0] ?? { to: 'nothing' }
   if (channel.to === 'pipe') {

@@ -33,7 +33,7 @@ function endedChild(work: Work, frame: ProgramFrame): CommandInput | undefined {
   return { type: 'ended', code: child.code!, output }
 }
 
-/** Whoever runs a command may wait for it no longer than it wants: then the command is ended. */
+/** Kills the child if the parent's timer has expired. */
 function tiredOfChild(work: Work, frame: ProgramFrame): CommandInput | undefined {
   if (frame.wakeAt <= 0 || work.host.now() < frame.wakeAt) return undefined
   endGroup(work, frame.child!)
@@ -99,7 +99,10 @@ function runChild(
   frame.capture = capture
 }
 
-/** How it ends; undefined when it goes on, as `kubectl exec -it` does, which hands the key to the other end. */
+/**
+ * Sends SIGINT to a program. Returns its exit code, or undefined if it keeps running, as `kubectl exec -it` does when
+ * it forwards Ctrl-C.
+ */
 export function interruptProgram(work: Work, task: Task, frame: ProgramFrame): number | undefined {
   const command = work.host.command(frame.name)!
   const [state, output] = command.run(frame.state, { type: 'signal', signal: 'SIGINT' }, hostFor(work, task, frame))

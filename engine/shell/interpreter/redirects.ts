@@ -34,7 +34,7 @@ function openForWriting(work: Work, path: string, target: string, kind: string):
   return failed ? notOpened(work, target, failed, 'write') : { to: 'file', path }
 }
 
-/** The channels with redirects applied, or what is wrong. */
+/** Applies redirections. Returns the new channels or an error message. */
 export function redirected(
   work: Work,
   task: Task,

@@ -20,7 +20,7 @@ export function spawn(work: Work, parent: Task, frames: Frame[], channels: Chann
   return task
 }
 
-/** A shell of its own, which knows only what it is given. */
+/** Starts a child shell with a new scope. */
 export function startShell(work: Work, task: Task, script: Script, start: ShellStart): void {
   const child = spawn(work, task, [scriptFrame(script)], task.channels)
   work.tasks.set(child.id, { ...child, scope: newScope(start) })
@@ -42,7 +42,7 @@ export type Advance<Kind extends Frame['is']> = (work: Work, task: Task, frame: 
 
 export const jobsOf = (work: Work): readonly Task[] => [...work.tasks.values()].filter((task) => task.job !== undefined)
 
-/** Gives up everything the task was doing. */
+/** Discards all frames of a task. */
 export function abandon(_work: Work, task: Task, code: number): void {
   task.scope.lastCode = code
   task.frames = []
@@ -53,7 +53,7 @@ function childrenOf(frame: Frame): readonly number[] {
   return 'child' in frame && frame.child !== null ? [frame.child] : []
 }
 
-/** Ends a task together with all that it waits for. */
+/** Kills a task and, recursively, the children that it waits for. */
 export function endGroup(work: Work, id: number): void {
   const waited = work.tasks.get(id)?.frames.flatMap(childrenOf) ?? []
   work.tasks.delete(id)

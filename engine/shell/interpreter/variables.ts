@@ -41,7 +41,7 @@ export function setVariable(task: Task, name: string, value: string, exported?: 
   task.scope.variables = { ...task.scope.variables, [name]: keep ? { value, exported: true } : { value } }
 }
 
-/** A number between brackets. */
+/** Evaluates an array subscript. */
 function calculated(text: string, get: (name: string) => string | undefined): number {
   const value = evaluate(text, { get: (name) => get(name) ?? '', set: () => undefined })
   return typeof value === 'number' ? value : 0
@@ -66,7 +66,7 @@ export function expansionFor(work: Work, task: Task, outputs: readonly string[])
   }
 }
 
-/** Runs a frame's substitutions one after another; their outputs when all have ended. */
+/** Runs a frame's command substitutions in order. Returns their outputs once all have exited. */
 export function substituted(
   work: Work,
   task: Task,

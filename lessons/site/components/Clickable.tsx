@@ -1,4 +1,7 @@
-/** A part of the map that can be chosen: by mouse, finger or keyboard. In SVG the browser only knows `tabindex` when it is written small. */
+/**
+ * A selectable element of the cluster map, for mouse, touch and keyboard. In SVG, browsers recognize `tabindex` only in
+ * lower case.
+ */
 import type { ComponentChildren } from 'preact'
 import { type Selection, select } from '../page/connection.ts'
 

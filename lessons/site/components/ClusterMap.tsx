@@ -1,4 +1,4 @@
-/** The cluster as a picture that follows the world: control plane, workloads, Services, nodes and the Pods on them. */
+/** The live cluster map: control plane, workloads, Services, nodes and their Pods. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { showPane } from '../page/connection.ts'
 import { chipsOf, type Layout, layoutOf } from '../page/map-layout.ts'
@@ -25,7 +25,7 @@ function useSize() {
   return [element, size] as const
 }
 
-/** What was written within the last moments of the cluster's time. */
+/** The writes of the last 1.5 seconds of simulated time. */
 const justNow = ({ happenings }: Scene, now: number): readonly Happening[] =>
   happenings.filter(({ at }) => at > now - 1500)
 
@@ -49,7 +49,7 @@ export function ClusterMap({ words }: { readonly words: Strings }) {
   )
 }
 
-/** Who wrote last, and what; it leads to all that was written before. */
+/** Shows the latest write and its author. Clicking it opens the activity log. */
 function LastHappening({ happening, words }: { readonly happening: Happening | undefined; readonly words: Strings }) {
   if (!happening) return null
   return (

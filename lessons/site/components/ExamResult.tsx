@@ -1,4 +1,4 @@
-/** After the exam: the points, by domain and by question, and for each check that was not met what was missing. */
+/** The exam result: the score by domain and by question, and the reason for each failed task. */
 import { useEffect, useRef } from 'preact/hooks'
 import { sentence } from '../../../engine/check/grading/sentences.ts'
 import { byDomain, inOrder, pointsFor, totalOf } from '../page/exam.ts'
@@ -19,7 +19,7 @@ interface ResultProps {
   readonly say: Say
 }
 
-/** Why a task is not met. One that waits for another names it by its number. */
+/** Explains a failed task. A task that depends on another refers to it by number. */
 function reasonFor(id: string, { found, question: { prose }, language }: ResultProps): string | undefined {
   const unmet = found?.tasks.find((task) => task.id === id)?.unmet
   if (!unmet) return undefined

@@ -1,6 +1,6 @@
 /**
- * An exam, from what awaits one to the result: first its description, then the questions with a clock, in the end the points. A question that is
- * practised afterwards is an exercise like those of lessons.
+ * The exam page: the introduction, the timed questions, and the result. Afterwards, each question can be practised as a
+ * regular exercise.
  */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
@@ -23,7 +23,7 @@ export interface Exam {
   readonly language: Language
 }
 
-/** What the parts of an exam show and change. */
+/** The props that all exam screens share. */
 export interface ExamProps {
   readonly exam: Exam
   readonly run: ExamRun

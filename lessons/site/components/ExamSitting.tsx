@@ -1,4 +1,7 @@
-/** The hours of an exam: a question beside its cluster, the list of all of them, and a clock. Nobody says what is right before the end. */
+/**
+ * An exam in progress: the current question with its cluster, the question list and the timer. No feedback is shown
+ * until the end.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { ask, current, showPane, subscribe } from '../page/connection.ts'
 import {
@@ -23,7 +26,7 @@ import { type Exam, type ExamProps, QuestionStage } from './ExamRoom.tsx'
 import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
 
-/** When the cluster is there, or cannot be. */
+/** Resolves when the cluster has loaded or failed to load. */
 const opened = (): Promise<void> =>
   new Promise((settle) => {
     const look = () => {
@@ -35,7 +38,7 @@ const opened = (): Promise<void> =>
     look()
   })
 
-/** How far the open cluster has come. As before, when it is broken, or was not there long enough to be touched. */
+/** Grades the open question. Keeps the previous result if the cluster crashed or never loaded. */
 async function gradeOpen({ open, found }: ExamRun, isReloaded: boolean): Promise<Graded | undefined> {
   if (isReloaded) await opened()
   const { frame, crashed } = current()
@@ -54,7 +57,7 @@ function noteResult({ id, pass, questions }: Exam, run: ExamRun): void {
   })
 }
 
-/** What is done to the run when a question is left. Meanwhile nothing else can be pressed. */
+/** Grades the open question before leaving it. The controls are disabled meanwhile. */
 function useLeaving({ exam, run, change }: ExamProps) {
   const [isLeaving, setLeaving] = useState(false)
   const isReloaded = useRef(!isPaused(run) && isTouched(run.open))
@@ -72,7 +75,7 @@ function useLeaving({ exam, run, change }: ExamProps) {
   return { isLeaving, leave }
 }
 
-/** What is left, every second. When it is nothing, the exam ends, though not while a question is being left. */
+/** The remaining time. The exam ends at zero, but not while a question is being graded. */
 function useClock(run: ExamRun, isLeaving: boolean, end: () => void): number {
   const [left, setLeft] = useState(() => leftOf(run))
   useEffect(() => {
@@ -90,7 +93,7 @@ function useClock(run: ExamRun, isLeaving: boolean, end: () => void): number {
 
 const TOLD_MINUTES: readonly number[] = [60, 30, 10, 5, 1]
 
-/** Read out now and then only. */
+/** Screen readers announce the time only at certain minutes. */
 function Clock({ left, say }: { readonly left: number; readonly say: Say }) {
   const minutes = Math.ceil(left / 60_000)
   return (
@@ -179,7 +182,7 @@ function QuestionList({ questions, run, go, disabled, say }: ListProps) {
   )
 }
 
-/** The question's text, with places to answer. Who comes to another question hears its title. */
+/** The question's tasks and answer fields. The title takes focus, so screen readers announce it. */
 function QuestionText({ question, place, exam, say }: { question: Question; place: number; exam: Exam; say: Say }) {
   const title = useRef<HTMLHeadingElement>(null)
   useEffect(() => title.current?.focus(), [question.id])
@@ -221,7 +224,7 @@ interface OpenProps extends ExamProps {
   readonly isLeaving: boolean
 }
 
-/** The question that is open, and its cluster. */
+/** The current question and its cluster. */
 function OpenQuestion({ exam, run, change, say, questions, go, isLeaving }: OpenProps) {
   const at = questions.findIndex(({ id }) => id === run.open)
   const step = (by: number) => {

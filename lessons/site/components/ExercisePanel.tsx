@@ -1,6 +1,6 @@
 /**
- * The tasks of an exercise, each with how far it is. The engine looks whenever the cluster has changed; the first task that is not met says
- * what is missing, with names from the learner's own cluster. There is no button to press.
+ * The tasks of an exercise and their progress. They are graded automatically whenever the cluster changes, and the
+ * first unmet task explains what is missing.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { sentence } from '../../../engine/check/grading/sentences.ts'
@@ -22,20 +22,23 @@ interface ExercisePanelProps {
 type TaskProse = ExerciseProse['tasks'][number]
 type TaskState = Graded['tasks'][number]
 
-/** Between two looks. */
+/** The minimum interval between gradings. */
 const PATIENCE_MILLIS = 700
 
-/** A look may let a copy of the world run for minutes of its time. Meanwhile the learner's stands still, so the rest is longer in proportion. */
+/**
+ * Grading may simulate minutes on a copy of the world, which blocks the user's cluster. The interval is therefore at
+ * least this multiple of the last grading's duration.
+ */
 const REST = 5
 
-/** Where visitors come all day, the day goes on by itself. */
+/** Whether a task depends on simulated traffic, which changes without user input. */
 const goesOn = (graded: Graded | undefined): boolean =>
   graded?.tasks.some(({ unmet }) => unmet?.facts.asked !== undefined) ?? false
 
-/** So often one looks then, in the cluster's time. */
+/** The grading interval for such tasks, in simulated time. */
 const BETWEEN_LOOKS = 10_000
 
-/** How far one is, looked at again whenever something was written or answered. */
+/** Grades the exercise again after every write or answer. */
 function useGrade(exercise: string): Graded | undefined {
   const revision = useShown((shown) => (shown.frame?.looking ? -1 : (shown.scene?.revision ?? -1)))
   const busy = useShown((shown) => shown.frame?.busy)
@@ -81,7 +84,7 @@ function useProgress(
   return [known, note]
 }
 
-/** Before the cluster is there to take it, an answer cannot be sent: the browser would load the page anew. */
+/** Disabled until the cluster has loaded, because submitting earlier would reload the page. */
 function AnswerForm({ task, words }: { readonly task: string; readonly words: Strings }) {
   const [text, setText] = useState('')
   const isOpen = useShown(({ frame }) => frame !== undefined)
@@ -160,7 +163,7 @@ function Solution({ lines, words }: { readonly lines: readonly string[]; readonl
   )
 }
 
-/** The sentence about the first task that could be done now and is not. */
+/** The explanation for the first unmet task that is not blocked by another. */
 function nearestMiss(
   graded: Graded | undefined,
   prose: ExerciseProse,

@@ -1,4 +1,4 @@
-/** The files of the terminal, in an editor. Saving writes to the same file that `cat` and `kubectl apply -f` read. */
+/** The file editor. Saving writes the same files that `cat` and `kubectl apply -f` read in the terminal. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { ask, notify, order, propose, showPane } from '../page/connection.ts'
 import { refuseLargePastes } from '../page/large-paste.ts'
@@ -10,7 +10,7 @@ import type { FileProblem } from '../worker/problems.ts'
 interface EditingProps {
   readonly path: string
   readonly words: Strings
-  /** An editor that runs in the terminal waits for the end of it. */
+  /** A terminal command, such as `kubectl edit`, is waiting for the editor to close. */
   readonly waits: boolean
   readonly close: () => void
 }
@@ -28,18 +28,18 @@ function Problems({ problems, words }: { readonly problems: readonly FileProblem
   )
 }
 
-/** The API server takes no larger request either. */
+/** Matches the API server's request size limit. */
 const LARGEST_FILE = 3 * 1024 * 1024
 
 interface Opened {
   readonly element: { readonly current: HTMLDivElement | null }
   readonly problems: readonly FileProblem[]
   readonly isDirty: boolean
-  /** False when the text is too large to be kept. */
+  /** Returns false if the text is too large to save. */
   readonly save: () => boolean
 }
 
-/** An editor on a file, for as long as it is shown. */
+/** Opens an editor for the file while the component is mounted. */
 function useEditor({ path, words, waits }: EditingProps): Opened {
   const element = useRef<HTMLDivElement>(null)
   const editor = useRef<YamlEditor | undefined>(undefined)
@@ -80,7 +80,7 @@ function useEditor({ path, words, waits }: EditingProps): Opened {
 
 const megabytes = (letters: number): string => (letters / 1024 / 1024).toFixed(1)
 
-/** What one can do with a file: save it, apply it; or, when the terminal waits for the editor, come back to it. */
+/** Save and apply buttons, or buttons that return to the waiting terminal command. */
 function EditingButtons({ path, words, waits, close, save }: EditingProps & Pick<Opened, 'save'>) {
   const finish = (keeping: boolean) => {
     if (keeping && !save()) return

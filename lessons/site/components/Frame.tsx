@@ -2,7 +2,7 @@ import type { Selection } from '../page/connection.ts'
 import type { Box } from '../page/map-layout.ts'
 import type { Strings } from '../page/strings.ts'
 
-/** What the parts of the map need to know beside their own place. */
+/** The props that all map elements share. */
 export interface Lit {
   readonly words: Strings
   readonly selected: Selection | undefined
@@ -14,7 +14,7 @@ interface FrameProps {
   readonly className: string
 }
 
-/** A box with round corners. */
+/** A rounded rectangle. */
 export const Frame = ({ box, radius = 7, className }: FrameProps) => (
   <rect x={box.x} y={box.y} width={box.width} height={box.height} rx={radius} class={className} />
 )

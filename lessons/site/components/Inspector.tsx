@@ -1,4 +1,4 @@
-/** One object, looked at closely: in a few words, as YAML, as kubectl describes it; and what one could do with it. */
+/** The inspector for the selected object: a summary, `kubectl describe` output, YAML and suggested commands. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { ask, order, propose, type Selection, select } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
@@ -33,7 +33,7 @@ const flagsFor = (key: string): string => {
   return namespace === 'default' ? '' : ` -n ${namespace}`
 }
 
-/** Commands worth a try, by resource; `$` stands for the name. */
+/** Suggested commands by resource. `$` stands for the object's name. */
 const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   pods: ['kubectl get pod $ -o wide', 'kubectl logs $', 'kubectl delete pod $'],
   nodes: ['kubectl describe node $', 'kubectl cordon $', 'kubectl uncordon $'],
@@ -156,7 +156,7 @@ const ingressFacts = ({ hosts, services }: IngressView, words: Strings): Facts =
   [words.services, services.map(nameIn).join(', ') || words.none],
 ]
 
-/** Empty when there is no such object at that moment. */
+/** Empty if the object does not exist at the displayed time. */
 function factsOf(scene: Scene, { resource, key }: Selection, words: Strings): Facts {
   const isChosen = (one: { readonly key: string }) => one.key === key
   const deployment = resource === 'deployments.apps' && scene.deployments.find(isChosen)
@@ -200,7 +200,7 @@ function Text({ chosen, as, words }: { readonly chosen: Selection; readonly as: 
   )
 }
 
-/** Whoever chose something on the map goes to what is said about it, and back to the map in the end. */
+/** Moves focus from the map to the inspector when it opens, and back when it closes. */
 function useFocusWhileOpen(chosen: Selection | undefined) {
   const element = useRef<HTMLElement>(null)
   useEffect(() => {

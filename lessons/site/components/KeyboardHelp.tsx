@@ -1,4 +1,4 @@
-/** Which keys do what, and what the signs on the map mean: a dialog, opened by `?` or by its button. */
+/** The dialog with keyboard shortcuts and the map legend, opened with `?` or its button. */
 import { useEffect, useRef } from 'preact/hooks'
 import type { Language, Strings } from '../page/strings.ts'
 import { ICONS } from './icons.tsx'

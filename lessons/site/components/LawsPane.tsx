@@ -1,4 +1,4 @@
-/** Sentences that hold of every working cluster, looked at live: which hold now, and which object breaks one. */
+/** The cluster invariants, evaluated live, with the objects that violate them. */
 import { useEffect, useState } from 'preact/hooks'
 import { ask } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'

@@ -1,4 +1,4 @@
-/** What was written lately, and by whom; the newest on top. */
+/** The activity log: recent writes and their authors, newest first. */
 import { select } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
 import { useScene, useShown } from '../page/use-shown.ts'

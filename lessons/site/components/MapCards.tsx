@@ -1,4 +1,4 @@
-/** The upper half of the map: the control plane, what is wanted, and the doors to it. */
+/** The upper half of the cluster map: the control plane, workloads, Services and Ingresses. */
 import {
   type Box,
   cutOff,
@@ -31,7 +31,7 @@ function partPills(words: Strings, parts: readonly PartView[], awake: ReadonlySe
   ]
 }
 
-/** The four parts that everything goes through. A dot lights up when one of them has just written something. */
+/** The four control plane components. A dot lights up when one has just made a write. */
 export function ControlPlane({ words, parts, box, awake }: PartProps) {
   const label = box.width > 620 ? 116 : 0
   const width = (box.width - label - 8 * 5) / 4
@@ -59,7 +59,7 @@ export function ControlPlane({ words, parts, box, awake }: PartProps) {
   )
 }
 
-/** Letters of a name that fit beside a count. */
+/** The number of name characters that fit next to a count. */
 const roomIn = ({ width }: Box): number => Math.floor((width - 62) / 7.3)
 
 type RowProps = Lit & { readonly card: WorkloadCard; readonly row: WorkloadCard['rows'][number] }
@@ -126,7 +126,7 @@ export function Workload({ card, ...lit }: Lit & { readonly card: WorkloadCard }
   )
 }
 
-/** Three lines in the middle of a box: what it is, its name, and where it leads. */
+/** Three centred lines: the kind, the name and the target. */
 const Sayings = ({ box, says }: { readonly box: Box; readonly says: readonly [string, string, string] }) => (
   <>
     {(['kind', 'name strong', 'count small'] as const).map((look, at) => (

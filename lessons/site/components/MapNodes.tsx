@@ -1,4 +1,4 @@
-/** The lower half of the map: nodes, the Pods on them, and the wires that lead from Services to Pods. */
+/** The lower half of the cluster map: nodes, their Pods, and the lines from Services to Pods. */
 import type { ComponentChildren } from 'preact'
 import { cutOff, GUTTER, type NodeBox, type PodChip, shortened } from '../page/map-layout.ts'
 import type { Wire } from '../page/map-wires.ts'
@@ -18,20 +18,20 @@ export const LOOK_SENTENCES: Readonly<Record<Look, Sentence>> = {
   leaving: 'lookLeaving',
 }
 
-/** Width of a letter of the names on chips, and of the line below. */
+/** The character widths of a chip's name and of its caption. */
 const LETTER = 6.65
 const SMALL_LETTER = 6.05
 
 const ON_ITS_WAY: ReadonlySet<Look> = new Set(['waiting', 'starting', 'unready'])
 
-/** On its way, the last Event tells more than the status. */
+/** While a Pod is starting, its latest Event is more informative than its status. */
 const caption = ({ look, says, lately }: PodView): string => (ON_ITS_WAY.has(look) && lately) || says
 
 type ChipProps = Lit & {
   readonly chip: PodChip
-  /** It belongs to what is chosen. */
+  /** The Pod belongs to the selected object. */
   readonly related: boolean
-  /** Something was just written about it. */
+  /** The Pod was just updated. */
   readonly fresh: boolean
 }
 
@@ -119,17 +119,17 @@ const wireClass = ({ lane, ready, service }: Wire, chosen: ReadonlySet<string>):
 
 interface WiresProps {
   readonly wires: readonly Wire[]
-  /** Keys of Services. */
+  /** The keys of the highlighted Services. */
   readonly chosen: ReadonlySet<string>
 }
 
-/** What a screen reader need not read: the Service says it too. */
+/** Hidden from screen readers, because the Service's label has the same information. */
 const Silent = ({ children }: { readonly children: ComponentChildren }) => (
   // biome-ignore lint/a11y/noAriaHiddenOnFocusable: lines are not focusable
   <g aria-hidden="true">{children}</g>
 )
 
-/** Broken lines lead to Pods that are not ready. */
+/** Dashed lines lead to Pods that are not ready. */
 export const Wires = ({ wires, chosen }: WiresProps) => (
   <Silent>
     {wires.map((wire) => (

@@ -1,6 +1,6 @@
 /**
- * The members of etcd: who hears whom and who leads, and below it the end of each one's log. A number in it is the term of the leader who
- * wrote the entry; what is not agreed on yet has an open border.
+ * The etcd members: their connectivity, the leader, and the tail of each Raft log. Each entry shows its term, and
+ * uncommitted entries have a different border.
  */
 import type { Sentence, Strings } from '../page/strings.ts'
 import { useScene } from '../page/use-shown.ts'
@@ -15,7 +15,7 @@ const placeOf = (at: number, count: number) => {
   return { x: WIDTH / 2 + RADIUS * 1.5 * Math.cos(angle), y: HEIGHT / 2 + 12 + RADIUS * Math.sin(angle) }
 }
 
-/** The table below says the same in words. */
+/** Decorative: the table below has the same information. */
 function Ring({ members }: { readonly members: readonly MemberView[] }) {
   const placed = members.map((member, at) => ({ member, ...placeOf(at, members.length) }))
   return (
@@ -47,7 +47,7 @@ const ROLES: Readonly<Record<MemberRole, Sentence>> = {
   off: 'memberOff',
 }
 
-/** Colours of terms come again after six. */
+/** Term colours repeat every six terms. */
 const entryClass = ({ term, committed }: EntryView): string =>
   term === undefined ? 'none' : `term-${term % 6}${committed ? ' agreed' : ''}`
 

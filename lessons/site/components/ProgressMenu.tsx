@@ -1,4 +1,4 @@
-/** What is kept about the learner, and how to take it along or be rid of it. */
+/** The menu for exporting, importing and erasing the user's progress. */
 import { useRef, useState } from 'preact/hooks'
 import { eraseProgress, exported, importProgress } from '../page/progress.ts'
 import type { Strings } from '../page/strings.ts'

@@ -1,12 +1,12 @@
-/** The state of a Pod as a sign: each state has its own shape, so that nothing is told by colour alone. */
+/** The icon for a Pod's state. Each state has its own shape, so that it does not rely on colour alone. */
 import type { Look } from '../worker/scene.ts'
 
 interface SignProps {
-  /** Undefined: wanted and not there. */
+  /** Undefined for a desired Pod that does not exist yet. */
   readonly look: Look | undefined
   readonly x: number
   readonly y: number
-  /** Half of its width. */
+  /** Half of the icon's width. */
   readonly size: number
 }
 

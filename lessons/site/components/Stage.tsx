@@ -1,6 +1,6 @@
 /**
- * The stage beside a lesson: a picture of the cluster, its terminal, its files and its time. All of them show one world, which lives in the
- * worker.
+ * The interactive panel next to a lesson: cluster map, terminal, files and time controls. All of them show one
+ * simulated world, which runs in the web worker.
  */
 import { useEffect, useState } from 'preact/hooks'
 import {
@@ -32,13 +32,13 @@ import { TerminalPane } from './TerminalPane.tsx'
 import { TimeBar } from './TimeBar.tsx'
 
 interface StageProps {
-  /** The stage keeps what was done under this name. */
+  /** The key under which the session is saved. */
   readonly name: string
   readonly language: Language
   readonly beginning: Beginning
-  /** A free cluster may be changed for another. */
+  /** Playground mode, in which the user can switch presets. */
   readonly free?: boolean
-  /** In an exam nothing helps but the cluster itself, and nothing can be taken in or out by a link. */
+  /** Exam mode hides the invariants and disables share links. */
   readonly exam?: boolean
 }
 
@@ -106,7 +106,7 @@ function Notices({ words }: { readonly words: Strings }) {
   )
 }
 
-/** An editor that was started in the terminal brings the files up. */
+/** Shows the files pane when a terminal command opens an editor. */
 function useEditorWish(): void {
   const editing = useShown((shown) => shown.frame?.editing)
   useEffect(() => {
@@ -114,7 +114,7 @@ function useEditorWish(): void {
   }, [editing])
 }
 
-/** On a narrow screen one pane shows; the page around it needs to know which. */
+/** Exposes the active pane to the page's CSS, for the narrow layout. */
 function usePaneOnPage(): void {
   const pane = useShown((shown) => shown.pane)
   useEffect(() => {
@@ -122,7 +122,7 @@ function usePaneOnPage(): void {
   }, [pane])
 }
 
-/** Shows a pane and goes to what one uses in it. */
+/** Shows a pane and focuses its main control. */
 const goTo = (pane: Pane, part: string) => (): void => {
   showPane(pane)
   requestAnimationFrame(() => document.querySelector<HTMLElement>(part)?.focus())

@@ -1,4 +1,4 @@
-/** The map of a world that was run while the site was built: a picture that cannot lie, without a line of script. */
+/** A static cluster map, rendered from a real simulation at build time. It needs no JavaScript in the browser. */
 
 import { WEB } from '../../../engine/cluster/presets/home-files.ts'
 import { cluster } from '../../../engine/index.ts'
@@ -19,7 +19,7 @@ function momentOf(): ReturnType<typeof sceneOf> & { readonly now: number } {
   return { ...withoutSystem(sceneOf(world(), happeningsOf(world(), 0))), now: world().now }
 }
 
-/** Drawn twice, for wide and for narrow screens: letters that shrink with a picture cannot be read. */
+/** Rendered at two sizes, because text that is scaled down with the image is unreadable. */
 const SHAPES = [
   { width: 620, height: 380, className: 'for-wide' },
   { width: 356, height: 400, className: 'for-narrow' },

@@ -1,4 +1,4 @@
-/** The map as tables: the same cluster for screen readers, for phones, and for those who like rows. */
+/** The cluster map as tables, for screen readers and small screens. */
 
 import { type Selection, select } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
@@ -27,7 +27,7 @@ const nodeState = ({ powered, ready, cordoned }: NodeView, words: Strings): stri
   return cordoned ? words.cordoned : words.lookReady
 }
 
-/** A row for each object; the first cell is its name. */
+/** One row per object, with its name in the first cell. */
 function sheet<T extends { readonly key: string }>(
   title: string,
   resource: string,

@@ -1,4 +1,4 @@
-/** The terminal, and under it, where fingers type, an ordinary input line with the keys that phones lack. */
+/** The terminal, with a plain input line and extra keys for touch devices. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import {
   ask,
@@ -34,7 +34,7 @@ function selectionFor(scene: Scene | undefined, word: string): { resource: strin
   return named(scene.nodes) && { resource: 'nodes', key: word }
 }
 
-/** The past cannot be changed; typing there says how to go on. */
+/** Input is rejected with a notice while the user is viewing the past. */
 function enter(lines: readonly string[], words: Strings): boolean {
   const { frame } = current()
   if (!frame) return false
@@ -140,7 +140,7 @@ const STARTERS = [
   'kubectl get nodes',
 ] as const
 
-/** Something to begin with, for as long as nothing was done. */
+/** Suggested first commands, shown until the user has done something. */
 function Starters({ words }: { readonly words: Strings }) {
   const isUntouched = useShown(({ frame }) => frame !== undefined && !frame.undoable && !frame.redoable)
   if (!isUntouched) return null
@@ -158,7 +158,7 @@ function Starters({ words }: { readonly words: Strings }) {
 
 interface TerminalPaneProps {
   readonly words: Strings
-  /** No lesson says what to type. */
+  /** Playground mode, without a lesson. */
   readonly free: boolean
 }
 

@@ -1,4 +1,4 @@
-/** Time is the learner's: stop it, let one thing happen, hurry, look back, go on from there. */
+/** The time controls: pause, step, speed, scrubbing through the past, and branching from it. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { ask, current, notify, order, startOver } from '../page/connection.ts'
 import { linkFor } from '../page/link.ts'
@@ -58,7 +58,7 @@ async function share(words: Strings): Promise<void> {
   notify(copied ? words.copied : words.linkHere)
 }
 
-/** Sends at most one look back for each picture the browser draws. */
+/** Sends at most one seek per animation frame. */
 function useScrubbing(): (at: number) => void {
   const wanted = useRef<number | undefined>(undefined)
   return (at) => {
@@ -103,7 +103,7 @@ function Past({ words }: { readonly words: Strings }) {
   )
 }
 
-/** The speed that play goes back to. */
+/** Remembers the speed at which playback resumes. */
 function usePace(speed: number): readonly [playing: boolean, toggle: () => void] {
   const [last, setLast] = useState(1)
   useEffect(() => {
@@ -134,7 +134,7 @@ interface PartProps {
   readonly exam: boolean
 }
 
-/** How time goes on: at a pace, by one fact, until nothing happens any more. */
+/** Play, pause, step, speed and run until idle. */
 function Pace({ words, frame, isReady }: PartProps) {
   const [isPlaying, toggle] = usePace(frame.speed)
   const step = () => {
@@ -175,7 +175,7 @@ function Pace({ words, frame, isReady }: PartProps) {
   )
 }
 
-/** What was done: back, again, away with it, on to others. */
+/** Undo, redo, share and reset. */
 function Deeds({ words, frame, isReady, exam }: PartProps) {
   return (
     <>

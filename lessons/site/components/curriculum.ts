@@ -1,4 +1,4 @@
-/** The modules and their lessons, as menus and the first page list them: read from the lessons themselves. */
+/** The course modules and their lessons, for the menus and the home page, read from the lessons' front matter. */
 import { getCollection } from 'astro:content'
 import type { Language } from '../page/strings.ts'
 import { languageOf, plainId } from './paths.ts'
@@ -16,7 +16,7 @@ export interface Module {
   readonly lessons: readonly LessonEntry[]
 }
 
-/** By the name of the folder. */
+/** By folder name. */
 const TITLES: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
   'before-the-cluster': { en: 'Before the cluster', 'zh-cn': '预备' },
   pods: { en: 'Pods', 'zh-cn': 'Pod' },
@@ -43,7 +43,7 @@ function titleOf(folder: string, language: Language): string {
   return title[language]
 }
 
-/** What a lesson says about itself; `content.config.ts` has checked it. */
+/** A lesson's front matter, validated by `content.config.ts`. */
 interface Page {
   readonly id: string
   readonly data: {
@@ -56,7 +56,7 @@ interface Page {
   }
 }
 
-/** In the order of their numbers, which go through all modules. */
+/** Sorted by lesson number, which is unique across modules. */
 export async function lessonsIn(language: Language): Promise<readonly LessonEntry[]> {
   const pages = (await getCollection('docs')) as readonly Page[]
   return pages

@@ -1,4 +1,4 @@
-/** Exercises as pages need them while the site is built: where they begin, and their prose by language. */
+/** Loads exercises at build time: their initial cluster, and their text in each language. */
 import { parse } from 'yaml'
 import type { ExamQuestion } from '../../../engine/check/grading/exercise.ts'
 import type { Language } from '../page/strings.ts'
@@ -14,7 +14,7 @@ const FILES = import.meta.glob<string>('../../../exercises/*/*/*.{yaml,sh,mdx}',
 
 const EXERCISES = exercisesFrom(FILES)
 
-/** What an exercise says in one language. Sentences of checks are by their keys. */
+/** An exercise's text in one language. `says` maps message keys to check messages. */
 export interface ExerciseProse {
   readonly title: string
   readonly tasks: readonly {
@@ -67,15 +67,15 @@ export function proseOf(id: string, language: Language): ExerciseProse | undefin
   }
 }
 
-/** A question of an exam, with what it is worth and what it counts for. */
+/** An exam question, with its points and domain. */
 export interface Question extends ExamQuestion {
   readonly id: string
-  /** Its cluster. */
+  /** The preset of its cluster. */
   readonly preset: string
   readonly prose: ExerciseProse
 }
 
-/** `cka`: all that begin with `cka/`. */
+/** The questions of an exam. For `cka`, those whose id starts with `cka/`. */
 export const questionsOf = (exam: string, language: Language): readonly Question[] =>
   [...EXERCISES.values()].flatMap(({ exercise: { id, exam: worth } }) =>
     worth && id.startsWith(`${exam}/`)
@@ -83,7 +83,7 @@ export const questionsOf = (exam: string, language: Language): readonly Question
       : [],
   )
 
-/** Where the stage of a page begins. */
+/** The preset and seed that a page's cluster starts from. */
 export function beginningFor({
   preset,
   exercise,

@@ -1,4 +1,4 @@
-/** Small drawings, sixteen by sixteen, in the colour of the text around them. */
+/** 16×16 SVG icons that use the current text colour. */
 import type { JSX } from 'preact'
 
 const icon = (drawing: JSX.Element) => (

@@ -1,4 +1,4 @@
-/** Reads what files say that they leave out: the `Left out:` paragraph of their header. */
+/** Collects the `Left out:` paragraph from the header comment of each engine file. */
 
 export interface LeftOutFile {
   readonly path: string
@@ -10,7 +10,7 @@ export interface Room {
   readonly files: readonly LeftOutFile[]
 }
 
-/** The paragraph behind `Left out:` up to the next one or the end of the comment. */
+/** The text after `Left out:`, up to the next paragraph or the end of the comment. */
 export function leftOutIn(text: string): string | undefined {
   const header = /^\/\*\*([\s\S]*?)\*\//.exec(text)?.[1] ?? ''
   const lines = header.split('\n').map((line) => line.replace(/^\s*\*? ?/, '').trim())
@@ -24,7 +24,7 @@ export function leftOutIn(text: string): string | undefined {
     .trim()
 }
 
-/** By room of the engine, in order. */
+/** Groups the paragraphs by engine module, sorted by path. */
 export function leftOut(texts: Readonly<Record<string, string>>): readonly Room[] {
   const rooms = new Map<string, LeftOutFile[]>()
   for (const path of Object.keys(texts).sort()) {

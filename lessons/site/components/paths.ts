@@ -1,4 +1,4 @@
-/** Addresses within the site, by language, under whatever path it is served. */
+/** Builds site URLs for a language, under the configured base path. */
 import type { Language } from '../page/strings.ts'
 
 const BASE = import.meta.env.BASE_URL.replace(/\/$/, '')

@@ -1,4 +1,4 @@
-/** How many cells of a terminal a text takes: two for Chinese, Japanese, Korean and emoji, none for marks that combine. */
+/** The width of text in terminal cells: two for CJK characters and emoji, zero for combining marks. */
 
 const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\ua4cf\ua960-\ua97c\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1f64f}\u{1f680}-\u{1f6ff}\u{1f900}-\u{1f9ff}\u{20000}-\u{3fffd}]/u
@@ -17,7 +17,7 @@ export interface Cell {
   readonly column: number
 }
 
-/** Where the cursor stands after a text that begins at column 0, in a terminal so wide. A wide letter never straddles an edge. */
+/** The cursor position after printing text from column 0. A wide character is never split across rows. */
 export function endOf(text: string, columns: number): Cell {
   let row = 0
   let column = 0

@@ -1,6 +1,6 @@
 /**
- * The page's end of the wire. It starts the engine's worker, hands orders over, and keeps the last frame for whoever shows a part of it.
- * What was done is kept in the tab's own storage, so a reload, or a crash of the engine, loses nothing.
+ * The page's connection to the engine worker. It starts the worker, sends it commands, and holds the UI state that
+ * components subscribe to. The user's actions are saved in sessionStorage, so they survive a reload or an engine crash.
  */
 import type { Shared } from '../../../engine/cluster/history.ts'
 import type { Answers, Beginning, Frame, News, Order, Piece, Question, Refusal } from '../worker/messages.ts'
@@ -12,26 +12,26 @@ export interface Selection {
   readonly key: string
 }
 
-/** What the islands of a page show. */
+/** The UI state that the page's islands share. */
 export interface Shown {
   readonly frame: Frame | undefined
   readonly scene: Scene | undefined
   readonly selected: Selection | undefined
-  /** The engine broke; in its own words. */
+  /** The error message, if the engine crashed. */
   readonly crashed: string | undefined
-  /** How many things were done to the cluster. */
+  /** The number of user actions so far. */
   readonly deeds: number
-  /** A sentence about what could not be done. */
+  /** A message to show to the user. */
   readonly notice: string | undefined
-  /** Why a link, or what this tab had kept, could not be opened. */
+  /** Why a share link or the saved session could not be loaded. */
   readonly refused: Refusal | undefined
-  /** The stage was put together again from what was done before. */
+  /** The session was restored from storage. */
   readonly restored: boolean
   readonly opening: boolean
-  /** What a narrow screen shows, and what stands above the terminal on a wide one. */
+  /** `pane` is the only pane on a narrow screen. `upper` is the one above the terminal on a wide screen. */
   readonly pane: Pane
   readonly upper: Pane
-  /** Whether what the cluster itself runs is shown too. */
+  /** Whether system objects are shown. */
   readonly system: boolean
 }
 
@@ -80,7 +80,7 @@ export function subscribe(listener: Listener): () => void {
   return () => listeners.delete(listener)
 }
 
-/** What a terminal that opens late has missed. */
+/** The output so far, for a terminal that mounts later. */
 let printed: readonly Piece[] = []
 
 function print(pieces: readonly Piece[], anew: boolean): void {
@@ -94,7 +94,7 @@ export function onPrinted(listener: PrintListener): () => void {
   return () => printListeners.delete(listener)
 }
 
-/** A command that a lesson or a picture proposes, to be put at the prompt. */
+/** Subscribes to commands that the page suggests for the prompt. */
 export function onProposed(listener: (command: string) => void): () => void {
   commandListeners.add(listener)
   return () => commandListeners.delete(listener)
@@ -105,7 +105,7 @@ export function propose(command: string): void {
   showPane('terminal')
 }
 
-/** On a narrow screen one pane shows at a time. */
+/** A narrow screen shows one pane at a time. */
 export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | 'laws' | 'members'
 
 export const showPane = (pane: Pane): void => show({ pane, upper: UPPER.has(pane) ? pane : shown.upper })
@@ -128,7 +128,7 @@ function onFrame(frame: Frame): void {
   })
 }
 
-/** Settles a question, or gives it up. */
+/** Resolves or rejects a pending request. */
 function onAnswer(
   id: number,
   answer: (question: { settle: (answer: never) => void; fail: (says: string) => void }) => void,
@@ -175,7 +175,7 @@ function restart(first: Order): void {
   order(first)
 }
 
-/** Opens a stage: what a link says, or what was done here before, or its beginning. */
+/** Opens a stage from a share link, the saved session, or its preset, in that order. */
 export function openStage(opened: Stage, linked: string | undefined): void {
   stage = opened
   const before = keptText('sessionStorage', sessionName(opened.name))
@@ -185,7 +185,7 @@ export function openStage(opened: Stage, linked: string | undefined): void {
   restart(text === undefined ? { order: 'begin', beginning } : { order: 'open', text, beginning })
 }
 
-/** What was done is kept, and the cluster ends. */
+/** Saves the session and terminates the worker. */
 export function closeStage(): void {
   keepTime()
   worker?.terminate()
@@ -193,7 +193,7 @@ export function closeStage(): void {
   show({ ...NOTHING_SHOWN, pane: shown.pane })
 }
 
-/** From the beginning, as if nothing had happened. */
+/** Discards the session and restarts the cluster. */
 export function startOver(beginning = stage?.beginning): void {
   if (!stage || !beginning) return
   stage = { ...stage, beginning }
@@ -202,7 +202,7 @@ export function startOver(beginning = stage?.beginning): void {
   restart({ order: 'begin', beginning })
 }
 
-/** After a crash: the same deeds again, without the last one. */
+/** After a crash, replays all actions except the last. */
 export function reopenWithoutLast(): void {
   const deeds = done?.deeds.slice(0, -1) ?? []
   if (!stage || !done || deeds.length === 0) {
@@ -222,13 +222,13 @@ export const dismissNotice = (): void => show({ notice: undefined, refused: unde
 
 export const notify = (notice: string): void => show({ notice })
 
-/** Lines that were typed at the prompt before, oldest first. */
+/** The command history, oldest first. */
 export const typedBefore = (): readonly string[] =>
   (done?.deeds ?? []).flatMap(({ fact }) =>
     fact.type === 'line/entered' && fact.line.trim() !== '' ? [fact.line] : [],
   )
 
-/** Nobody is told when a tab is closed for good, only when it is hidden: the time that passed since the last deed is kept then. */
+/** Saves the simulated time when the tab is hidden, because browsers give no reliable event on close. */
 function keepTime(): void {
   if (!stage || !done || done.deeds.length === 0 || !shown.frame) return
   keep('sessionStorage', sessionName(stage.name), { ...done, until: shown.frame.ends })

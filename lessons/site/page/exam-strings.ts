@@ -1,4 +1,4 @@
-/** Every sentence of an exam's page, by language. They are not among the others because no lesson needs them. */
+/** The UI strings of the exam pages, by language. They are separate so that lesson pages do not load them. */
 import { sentence } from '../../../engine/check/grading/sentences.ts'
 import type { Language } from './strings.ts'
 

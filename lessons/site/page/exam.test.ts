@@ -1,4 +1,4 @@
-/** The questions of each exam weigh what is published, and their points are added up as they should be. */
+/** Checks that each exam's domain weights match the published curriculum, and that scores add up correctly. */
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -16,7 +16,7 @@ const questionsIn = (folder: string): readonly Worth[] =>
 
 const RUN: ExamRun = { seed: 1, leftMillis: 0, open: '', seen: [], flagged: [], found: {}, over: true }
 
-/** By cncf/curriculum. */
+/** From cncf/curriculum. */
 const WEIGHTS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   '13-cka': { troubleshooting: 30, architecture: 25, networking: 20, workloads: 15, storage: 10 },
   '14-ckad': { environment: 25, build: 20, deployment: 20, networking: 20, observability: 15 },

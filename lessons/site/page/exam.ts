@@ -1,6 +1,6 @@
 /**
- * An exam as somebody takes it: which questions were opened and flagged, how much time is left, what was found when a question was left. It is
- * kept in the tab's own storage, like the clusters of its questions, so that a reload loses neither.
+ * The state of an exam attempt: visited and flagged questions, remaining time, and grades. It is saved in
+ * sessionStorage with the questions' clusters, so it survives a reload.
  */
 import { draw } from '../../../engine/std/draw.ts'
 import type { Graded } from '../worker/exercise.ts'
@@ -8,20 +8,20 @@ import { sessionName } from './connection.ts'
 import { keep, kept, keptText } from './storage.ts'
 
 export interface ExamRun {
-  /** Of all its clusters, and of the order of its questions. */
+  /** Seeds the clusters and the question order. */
   readonly seed: number
-  /** When the time is over, by this computer's clock; absent while it stands still. */
+  /** The wall-clock deadline. Absent while paused. */
   readonly until?: number
-  /** What was left when it was stopped last. */
+  /** The time that remained at the last pause. */
   readonly leftMillis: number
-  /** The question that is open. */
+  /** The id of the current question. */
   readonly open: string
   readonly seen: readonly string[]
   readonly flagged: readonly string[]
-  /** How far each question had come when it was left; absent where nothing was done. */
+  /** Each question's grade when it was last left. Absent if it was not attempted. */
   readonly found: Readonly<Record<string, Graded | undefined>>
   readonly over: boolean
-  /** After the end: the question that is done once more. */
+  /** The question being practised after the exam. */
   readonly practised?: string
 }
 
@@ -35,17 +35,17 @@ const MINUTE_MILLIS = 60_000
 
 const runName = (exam: string): string => `exam.${exam}`
 
-/** What a question's stage is kept under. */
+/** The storage key of a question's session. */
 export const stageName = (id: string, practised: boolean): string => `exams/${practised ? 'practice/' : ''}${id}`
 
-/** Whether something was done in the cluster of a question, in this run. */
+/** Whether the user has done anything in the question's cluster during this attempt. */
 export const isTouched = (id: string): boolean =>
   keptText('sessionStorage', sessionName(stageName(id, false))) !== undefined
 
 export const inOrder = <T extends { readonly id: string }>(questions: readonly T[], seed: number): readonly T[] =>
   questions.toSorted((one, other) => draw(seed, 'question', one.id) - draw(seed, 'question', other.id))
 
-/** The run that was left here; undefined when there is none, or when it is of other questions. */
+/** The saved attempt. Undefined if there is none, or if it belongs to other questions. */
 export function keptRun(exam: string, questions: readonly Worth[]): ExamRun | undefined {
   const run = kept<ExamRun>('sessionStorage', runName(exam))
   return run?.found && questions.some(({ id }) => id === run.open) ? run : undefined
@@ -53,7 +53,7 @@ export function keptRun(exam: string, questions: readonly Worth[]): ExamRun | un
 
 export const keepRun = (exam: string, run: ExamRun): boolean => keep('sessionStorage', runName(exam), run)
 
-/** Clusters of an earlier run are forgotten. */
+/** Starts an attempt, discarding the clusters of the previous one. */
 export function newRun(questions: readonly Worth[], seed: number, minutes: number): ExamRun {
   for (const { id } of questions)
     for (const practised of [true, false]) keep('sessionStorage', sessionName(stageName(id, practised)), undefined)
@@ -84,7 +84,7 @@ export const toggleFlag = (run: ExamRun): ExamRun => ({
   flagged: run.flagged.includes(run.open) ? run.flagged.filter((id) => id !== run.open) : [...run.flagged, run.open],
 })
 
-/** A part of the tasks gives a part of the points. */
+/** A partly solved question earns partial points. */
 export const pointsFor = ({ points }: Worth, found: Graded | undefined): number =>
   found?.loaded ? (points * found.score.got) / found.score.of : 0
 
@@ -101,7 +101,7 @@ export interface DomainScore {
   readonly of: number
 }
 
-/** Those that weigh most come first. */
+/** Sorted by weight, highest first. */
 export function byDomain(questions: readonly Worth[], { found }: ExamRun): readonly DomainScore[] {
   const scores = [...new Set(questions.map(({ domain }) => domain))].map((domain) => {
     const mine = questions.filter((question) => question.domain === domain)
@@ -114,6 +114,6 @@ export function byDomain(questions: readonly Worth[], { found }: ExamRun): reado
   return scores.toSorted((one, other) => other.of - one.of)
 }
 
-/** Whole points; thirds that should make a whole one do. */
+/** Rounds down, with a tolerance for floating-point error. */
 export const totalOf = (scores: readonly DomainScore[]): number =>
   Math.floor(scores.reduce((sum, { got }) => sum + got, 0) + 1e-6)

@@ -1,4 +1,4 @@
-/** What a terminal sends for a key, and the name that the line editor knows it by. */
+/** Translates terminal input sequences to the line editor's key names. */
 
 const SEQUENCES: Readonly<Record<string, string>> = {
   '\r': 'enter',
@@ -33,7 +33,7 @@ const PASTE = /^\u001b\[200~([\s\S]*?)(?:\u001b\[201~)?$/
 
 export type Typed = { readonly key: string } | { readonly text: string }
 
-/** One thing that came from the keyboard: a key with a name, or a text. */
+/** Parses one chunk of input as a named key or as text. */
 export function typedBy(data: string): Typed {
   const pasted = PASTE.exec(data)
   if (pasted) return { text: pasted[1]!.replace(/\r\n?/g, '\n') }

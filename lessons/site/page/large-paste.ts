@@ -1,4 +1,6 @@
-/** A browser that is handed some dozen megabytes at once stands still for minutes: such a paste is turned away before anybody reads it. */
+/**
+ * Rejects oversized pastes before they are processed, because tens of megabytes would freeze the browser for minutes.
+ */
 
 export function refuseLargePastes(element: HTMLElement, most: number, refuse: (letters: number) => void): void {
   const look = (event: ClipboardEvent) => {

@@ -4,7 +4,7 @@ import { endOf } from './cell-width.ts'
 import { typedBy } from './keys.ts'
 import { commonBeginning, entered, type Line, newLine, pressed, searchPrompt, typed } from './line-editor.ts'
 
-/** Plays keys; a key of one letter is text. */
+/** Applies keys in order. A single character is typed as text. */
 const play = (line: Line, ...keys: readonly string[]): Line =>
   keys.reduce((now, key) => (key.length === 1 ? typed(now, key) : pressed(now, key)), line)
 

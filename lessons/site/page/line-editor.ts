@@ -1,20 +1,20 @@
 /**
- * The line that is being typed, as a value: what it says, where the cursor is, what was typed before and what was cut. Keys turn it into
- * the next one; nothing here knows of a screen.
+ * A readline-style line editor with immutable state: text, cursor, history and kill buffer. It is independent of
+ * rendering.
  */
 
 export interface Line {
   readonly text: string
-  /** Counted in UTF-16 units, never inside a pair. */
+  /** In UTF-16 code units, never inside a surrogate pair. */
   readonly cursor: number
-  /** What ctrl-k, ctrl-u and ctrl-w took away last. */
+  /** The kill buffer of ctrl-k, ctrl-u and ctrl-w. */
   readonly cut: string
   readonly before: readonly string[]
-  /** Where in `before` one is; its length when at the line itself. */
+  /** The index in the history (`before`). Equal to its length while editing a new line. */
   readonly at: number
-  /** What was being typed when one began to look at older lines. */
+  /** The unfinished line, saved while browsing the history. */
   readonly draft: string
-  /** Looking for an older line with ctrl-r. */
+  /** The state of a reverse search (ctrl-r). */
   readonly search: { readonly wanted: string; readonly found: number } | undefined
 }
 
@@ -33,11 +33,11 @@ const withText = (line: Line, text: string, cursor = text.length): Line => ({ ..
 export const insert = (line: Line, text: string): Line =>
   withText(line, line.text.slice(0, line.cursor) + text + line.text.slice(line.cursor), line.cursor + text.length)
 
-/** Replaces what stands between `from` and the cursor. */
+/** Replaces the text between `from` and the cursor. */
 export const replaceFrom = (line: Line, from: number, text: string): Line =>
   withText(line, line.text.slice(0, from) + text + line.text.slice(line.cursor), from + text.length)
 
-/** The line is run; it is remembered unless it is empty or the same again. */
+/** Submits the line, adding it to the history unless it is empty or a repeat. */
 export function entered({ text, before }: Line): Line {
   const lines = text.split('\n').filter((one) => one.trim() !== '')
   const remembered = lines.length === 0 || lines.at(-1) === before.at(-1) ? before : [...before, ...lines]
@@ -116,7 +116,7 @@ const KEYS: Readonly<Record<string, (line: Line) => Line>> = {
 
 const leaveSearch = (line: Line): Line => (line.search ? { ...line, search: undefined } : line)
 
-/** A key that moves or changes the line; the very same line when it means nothing. */
+/** Applies an editing key. An unknown key leaves the text unchanged. */
 export function pressed(line: Line, key: string): Line {
   const { search } = line
   if (search && key === 'backspace') return searched(line, search.wanted.slice(0, -1), line.before.length - 1)
@@ -126,17 +126,16 @@ export function pressed(line: Line, key: string): Line {
   return change ? change(key === 'ctrl-r' ? line : leaveSearch(line)) : leaveSearch(line)
 }
 
-/** Text that was typed or pasted. While searching, it is what is looked for. */
+/** Inserts typed or pasted text, or extends the query during a search. */
 export function typed(line: Line, text: string): Line {
   if (!line.search) return insert(line, text)
   return searched(line, line.search.wanted + text, line.before.length - 1)
 }
 
-/** What stands in place of the prompt while searching. */
+/** The prompt during a reverse search. */
 export const searchPrompt = ({ search }: Line): string | undefined =>
   search && `(reverse-i-search)\`${search.wanted}': `
 
-/** The longest beginning that all words share. */
 export function commonBeginning(words: readonly string[]): string {
   let common = words[0] ?? ''
   for (const word of words) while (!word.startsWith(common)) common = common.slice(0, -1)

@@ -1,4 +1,4 @@
-/** A link that carries what was done: compressed, in the part of the address that is never sent to a server. */
+/** Share links: the user's actions, compressed into the URL fragment, which is never sent to a server. */
 import type { Shared } from '../../../engine/cluster/history.ts'
 
 const MARK = '#s='
@@ -32,7 +32,7 @@ async function unpacked(text: string): Promise<string> {
   }
 }
 
-/** What the address carries, still to be read by the engine: undefined when nothing, empty when it was cut. */
+/** The session text in a URL. Undefined if there is none, and empty if it is truncated. */
 export async function linkedIn(address: string): Promise<string | undefined> {
   const at = address.indexOf(MARK)
   return at < 0 ? undefined : unpacked(address.slice(at + MARK.length))

@@ -1,6 +1,6 @@
 /**
- * Where things stand on the map: workloads, Ingresses and Services above, nodes with their Pods below. A pure function of the scene and the width, so
- * that nothing moves unless the cluster has changed.
+ * The layout of the cluster map: workloads, Ingresses and Services above, and nodes with their Pods below. It is a pure
+ * function of the scene and the size, so nothing moves unless the cluster changes.
  */
 import type {
   DeploymentView,
@@ -22,7 +22,7 @@ export interface Box {
 export interface Bead {
   readonly x: number
   readonly y: number
-  /** Undefined: wanted and not there. */
+  /** Undefined for a desired Pod that does not exist yet. */
   readonly pod: PodView | undefined
 }
 
@@ -49,7 +49,7 @@ export interface IngressCard extends Box {
 
 export interface PodChip extends Box {
   readonly pod: PodView
-  /** Only the sign of its state fits. */
+  /** Only the state icon fits. */
   readonly small: boolean
 }
 
@@ -79,22 +79,22 @@ const SERVICE_WIDTH = 136
 const SERVICE_HEIGHT = 58
 const NODE_MIN_WIDTH = 142
 const NODE_HEADER = 30
-/** A node with few Pods does not fill a tall screen. */
+/** Keeps a node with few Pods from filling a tall screen. */
 const MOST_NODE_HEIGHT = 240
 const CHIP_HEIGHT = 34
 const CHIP_GAP = 6
-/** A chip is not narrower where two would stand side by side; one that waits has a long reason to tell. */
+/** Minimum chip widths. An unscheduled Pod needs more space for its reason. */
 const LEAST_CHIP = 170
 const LEAST_WAITING_CHIP = 400
-/** Left of each column of chips: there the wires of Services run. */
+/** The space left of each chip column, for the lines from Services. */
 export const GUTTER = 14
 const SMALL = 20
-/** More Pods than this on one node, and only their signs fit. */
+/** Above this number of Pods on a node, only icons are shown. */
 const MOST_CHIPS = 8
-/** Between the cards and what is below them, with room for wires. */
+/** The gap below the cards, where the lines run. */
 const BUS = 24
 
-/** Sets that have or want Pods, and the last one that had; older ones only crowd the card. */
+/** The two newest ReplicaSets and any that have or need Pods, up to three. */
 function shownSets(sets: readonly ReplicaSetView[]): readonly ReplicaSetView[] {
   const newestFirst = sets.toSorted((one, other) => Number(other.revision) - Number(one.revision))
   return newestFirst.filter((set, index) => set.wanted > 0 || set.present > 0 || index < 2).slice(0, 3)
@@ -120,7 +120,7 @@ interface Cursor {
   rowHeight: number
 }
 
-/** The next place in a row that wraps. */
+/** Places the next box in a wrapping row. */
 function place(cursor: Cursor, width: number, height: number, total: number): Box {
   if (cursor.x > GAP && cursor.x + width > total - GAP) {
     cursor.x = GAP
@@ -180,7 +180,7 @@ interface Chips {
   readonly bottom: number
 }
 
-/** So many Pods that only the signs of their states fit, in rows. */
+/** Lays out Pods as rows of icons. */
 function signsIn(pods: readonly PodView[], box: Box): Chips {
   const step = SMALL + 4
   const perRow = Math.max(1, Math.floor((box.width - GUTTER) / step))
@@ -195,7 +195,7 @@ function signsIn(pods: readonly PodView[], box: Box): Chips {
   return { chips, bottom: box.y + Math.ceil(pods.length / perRow) * step }
 }
 
-/** Pods in a box, in columns that are at least so wide. */
+/** Lays out Pods in columns of at least `minWidth`. */
 function chipsIn(pods: readonly PodView[], box: Box, least: number): Chips {
   if (pods.length > MOST_CHIPS) return signsIn(pods, box)
   const inner = box.width - CHIP_GAP
@@ -245,7 +245,7 @@ function trayFor(scene: Scene, y: number, total: number): Layout['tray'] {
   return { x: GAP, y, width: total - 2 * GAP, height: bottom - y + 2, pods: chips }
 }
 
-/** `height` is what there is; the map grows beyond it when it must. */
+/** `height` is the available height. The map grows beyond it if necessary. */
 export function layoutOf(scene: Scene, width: number, height: number): Layout {
   const control = { x: GAP, y: GAP, width: width - 2 * GAP, height: CONTROL_HEIGHT }
   const cursor: Cursor = { x: GAP, y: control.y + control.height + GAP, rowHeight: 0 }
@@ -261,19 +261,19 @@ export function layoutOf(scene: Scene, width: number, height: number): Layout {
   return { width, height: Math.max(bottom, height), control, workloads, ingresses, services, tray, nodes }
 }
 
-/** All chips of Pods, wherever they stand. */
+/** The chips of all Pods, scheduled or not. */
 export const chipsOf = ({ nodes, tray }: Layout): readonly PodChip[] => [
   ...(tray?.pods ?? []),
   ...nodes.flatMap(({ pods }) => pods),
 ]
 
-/** `web-7887448d46-26gbk` in so many letters: of a name, the ends tell more than the middle. */
+/** Shortens a name such as `web-7887448d46-26gbk` in the middle, because its ends are more informative. */
 export function shortened(name: string, letters: number): string {
   if (name.length <= letters) return name
   const tail = Math.min(6, Math.floor(letters / 2))
   return `${name.slice(0, Math.max(1, letters - tail - 1))}…${name.slice(-tail)}`
 }
 
-/** The beginning of a text, where there is no room for all of it. */
+/** Truncates text with an ellipsis. */
 export const cutOff = (text: string, letters: number): string =>
   text.length <= letters ? text : `${text.slice(0, Math.max(1, letters - 1))}…`

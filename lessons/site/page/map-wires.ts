@@ -1,16 +1,16 @@
 /**
- * From each Service to the Pods behind it, drawn as one lays cables: down from the Service, along above the nodes, down beside the Pods and
- * in from the left. So no line ever crosses a text, and lines of different Services run side by side.
+ * Routes the lines from each Service to its Pods: down from the Service, across above the nodes, down beside the Pods,
+ * and in from the left. They never cross text, and different Services use parallel lanes.
  */
 import { type Box, GUTTER, type Layout, type PodChip, type ServiceCard } from './map-layout.ts'
 
 export interface Wire {
   readonly service: string
-  /** Lines of different Services run in different lanes, as long as there are some. */
+  /** Lanes are reused when there are more Services than lanes. */
   readonly lane: number
   readonly ready: boolean
   readonly path: string
-  /** Where it ends, at the Pod. */
+  /** The end point, at the Pod. */
   readonly x: number
   readonly y: number
 }
@@ -21,14 +21,14 @@ const LANES = 3
 const LANE = 4
 const CORNER = 5
 
-/** The point so far from one towards another, or half-way when they are near. */
+/** The point one corner radius toward another point, or halfway if that is closer. */
 function towards([x, y]: Point, [toX, toY]: Point): Point {
   const length = Math.hypot(toX - x, toY - y)
   const part = length === 0 ? 0 : Math.min(CORNER, length / 2) / length
   return [x + (toX - x) * part, y + (toY - y) * part]
 }
 
-/** A line through all points, with round corners. */
+/** An SVG path through the points, with rounded corners. */
 export function rounded(points: readonly Point[]): string {
   const corners = points
     .slice(1, -1)
@@ -50,7 +50,7 @@ function wireTo(chip: PodChip, from: Box, busY: number, lane: number): Pick<Wire
   return { path: rounded(way), x: chip.x, y }
 }
 
-/** Signs stand close together: one line to the first of them in a node stands for all. */
+/** If a node shows only icons, one line to its first matching Pod represents all of them. */
 function reached({ service }: ServiceCard, layout: Layout): readonly (readonly [PodChip, boolean])[] {
   const ready = new Map(service.endpoints.map((endpoint) => [endpoint.pod, endpoint.ready]))
   const isBehind = ({ pod }: PodChip) => ready.has(pod.key)

@@ -1,15 +1,13 @@
-/**
- * What the learner has solved, on this computer only: no account, nothing sent. It can be taken along as a file.
- */
+/** The user's exercise progress, stored only in localStorage. It can be exported and imported as a file. */
 import { keep, kept } from './storage.ts'
 
 export interface ExerciseProgress {
   readonly done: boolean
-  /** Names of the tasks that were met at least once. */
+  /** The ids of the tasks that were met at least once. */
   readonly met: readonly string[]
   readonly hints: readonly string[]
   readonly answers: Readonly<Record<string, string>>
-  /** The most that was reached, in an exam. */
+  /** The best exam score. */
   readonly points?: number
 }
 
@@ -25,7 +23,7 @@ export const progress = (): Progress => kept<Progress>('localStorage', 'progress
 
 export const progressIn = (exercise: string): ExerciseProgress => progress().exercises[exercise] ?? NOT_BEGUN
 
-/** Reads first, so that another tab's work is not lost. */
+/** Rereads the stored progress first, so that another tab's changes are preserved. */
 export function noteProgress(exercise: string, change: Partial<ExerciseProgress>): ExerciseProgress {
   const now = progress()
   const changed = { ...(now.exercises[exercise] ?? NOT_BEGUN), ...change }
@@ -52,7 +50,7 @@ function merged(mine: ExerciseProgress, theirs: ExerciseProgress): ExerciseProgr
   }
 }
 
-/** Adds what a file says to what is known here; false when the file is none of ours. */
+/** Merges an exported file into the stored progress. Returns false if the file is invalid. */
 export function importProgress(text: string): boolean {
   try {
     const theirs: unknown = JSON.parse(text)

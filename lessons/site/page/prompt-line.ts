@@ -1,6 +1,6 @@
 /**
- * What a terminal shows, and below it the line that is being typed. What programs print comes from the world; the line is drawn here and
- * belongs to the page until Enter hands it over.
+ * Renders terminal output and the prompt line below it. The page owns the line being edited until Enter sends it to the
+ * engine.
  */
 import type { Terminal } from '@xterm/xterm'
 import type { Completed, Piece } from '../worker/messages.ts'
@@ -17,32 +17,32 @@ import {
   typed,
 } from './line-editor.ts'
 
-/** What a terminal asks of the page around it. */
+/** The callbacks that the terminal needs from the page. */
 export interface TerminalHost {
-  /** False when the lines cannot be taken now. */
+  /** Returns false if input cannot be accepted now. */
   readonly enter: (lines: readonly string[]) => boolean
   readonly press: (press: 'interrupt' | 'endOfInput') => void
   readonly complete: (line: string) => Promise<Completed>
-  /** A text came that is too long for a prompt. */
+  /** Called when input is too long for the prompt. */
   readonly refuse: (letters: number) => void
-  /** Whether a word is the name of something on the map. */
+  /** Whether a word names an object on the map. */
   readonly knows: (word: string) => boolean
   readonly choose: (word: string) => void
   readonly typedBefore: readonly string[]
   readonly label: string
 }
 
-/** A terminal and the line in it. Changed in place: a screen is no plain data. */
+/** The mutable state of a terminal and its prompt line. */
 export interface PromptLine {
   readonly terminal: Terminal
   readonly host: TerminalHost
   line: Line
   prompt: string
-  /** The last line that was printed, when it did not end: what is typed goes behind it. */
+  /** The last output line, if it has no trailing newline. The prompt follows it. */
   openText: string
-  /** Rows above the cursor that belong to the prompt and the line. */
+  /** The number of prompt and input rows above the cursor. */
   rowsAbove: number
-  /** How often Tab was pressed on end. */
+  /** The number of consecutive Tab presses. */
   tabs: number
 }
 
@@ -56,7 +56,7 @@ export const newPromptLine = (terminal: Terminal, host: TerminalHost): PromptLin
   tabs: 0,
 })
 
-/** More than anybody types or pastes at a prompt; drawing it again for each key would stop the page. */
+/** A longer line would freeze the page, because it is redrawn on every key. */
 export const LONGEST_LINE = 100_000
 
 const CLEAR_BELOW = '\x1b[J'
@@ -64,10 +64,10 @@ const WIPE = '\x1b[2J\x1b[3J\x1b[H'
 const MOVES = /\x1b\[[\d;]*[HJ]/g
 const PROMPT = /^((?:\S*[$#]|\S*>) )(.*)$/s
 
-/** `\n` as a terminal wants it. */
+/** Converts newlines to CRLF. */
 const lines = (text: string): string => text.replaceAll('\n', '\r\n')
 
-/** In a colour, line by line, so that what follows the last line break is plain. */
+/** Styles each line separately, so that text after the last newline is unstyled. */
 const styled = (style: string, text: string): string =>
   text.replace(/[^\n]+/g, (line) => `\x1b[${style}m${line}\x1b[0m`)
 
@@ -78,7 +78,7 @@ function coloured({ stream, text }: Piece): string {
   return styled('32', prompt) + lines(styled('1', rest))
 }
 
-/** Behind the last sequence that moves the cursor or wipes the screen: what comes before is no text of a line. */
+/** The offset after the last sequence that moves the cursor or clears the screen. */
 function afterControl(text: string): number {
   const last = [...text.matchAll(MOVES)].at(-1)
   return last ? last.index + last[0].length : 0
@@ -86,7 +86,7 @@ function afterControl(text: string): number {
 
 const erase = ({ rowsAbove }: PromptLine): string => `${rowsAbove > 0 ? `\x1b[${rowsAbove}A` : ''}\r${CLEAR_BELOW}`
 
-/** The prompt and the line, with the cursor where it belongs. */
+/** Renders the prompt and the line, and positions the cursor. */
 function drawn(at: PromptLine): string {
   const { line, openText, terminal } = at
   const leader = searchPrompt(line) ?? at.prompt
@@ -105,7 +105,7 @@ export function redraw(at: PromptLine): void {
   at.terminal.write(start + drawn(at))
 }
 
-/** Words in columns, as a shell lists what it could complete. */
+/** Formats completion candidates in columns, like a shell. */
 export function listing(words: readonly string[], columns: number): string {
   const width = Math.max(...words.map((word) => word.length)) + 2
   const perRow = Math.max(1, Math.floor(columns / width))
@@ -138,7 +138,7 @@ function submit(at: PromptLine): void {
   if (at.host.enter(at.line.text.split('\n'))) at.line = entered(at.line)
 }
 
-/** Keys that do more than change the line. */
+/** Keys that do more than edit the line. */
 const CONTROL: Readonly<Record<string, (at: PromptLine) => void>> = {
   enter: submit,
   'ctrl-j': submit,
@@ -171,14 +171,14 @@ function onText(at: PromptLine, text: string): void {
   redraw(at)
 }
 
-/** What came from the keyboard, as terminals say it. */
+/** Handles raw terminal input. */
 export function takeInput(at: PromptLine, data: string): void {
   const what = typedBy(data)
   if ('key' in what) onKey(at, what.key)
   else onText(at, what.text)
 }
 
-/** Prints above the line; `anew` wipes the screen first. */
+/** Prints above the prompt. `shouldClear` clears the screen first. */
 export function print(at: PromptLine, pieces: readonly Piece[], anew: boolean): void {
   const start = anew ? WIPE : erase(at)
   if (anew) at.openText = ''
@@ -196,7 +196,7 @@ export function setPrompt(at: PromptLine, prompt: string): void {
   at.terminal.write(start + drawn(at))
 }
 
-/** Puts a command at the prompt, ready to be run. */
+/** Puts a command at the prompt without running it. */
 export function propose(at: PromptLine, command: string): void {
   at.line = { ...newLine(at.line.before), text: command, cursor: command.length }
   redraw(at)

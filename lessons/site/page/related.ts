@@ -1,4 +1,4 @@
-/** What belongs to what is chosen, so that the map can light it up. */
+/** Finds the objects related to the selection, which the map highlights. */
 import type { Scene } from '../worker/scene.ts'
 import type { Selection } from './connection.ts'
 
@@ -10,14 +10,14 @@ function setsOf({ replicaSets }: Scene, { resource, key }: Selection): readonly 
   return resource === 'deployments.apps' ? made.map((set) => set.key) : []
 }
 
-/** Keys of the Services that are chosen, or to which the chosen Ingress leads. */
+/** The keys of the selected Service, or of the selected Ingress's backends. */
 export function chosenServices({ ingresses }: Scene, chosen: Selection | undefined): ReadonlySet<string> {
   if (chosen?.resource === 'services') return new Set([chosen.key])
   const ingress = chosen?.resource === 'ingresses.networking.k8s.io' && ingresses.find(({ key }) => key === chosen.key)
   return new Set(ingress ? ingress.services : [])
 }
 
-/** Keys of the Pods behind a Service or an Ingress, or made by a Deployment or a ReplicaSet. */
+/** The keys of the Pods behind a Service or an Ingress, or owned by a Deployment or a ReplicaSet. */
 export function podsBehind(scene: Scene, chosen: Selection | undefined): ReadonlySet<string> {
   if (!chosen) return new Set()
   const doors = chosenServices(scene, chosen)

@@ -1,4 +1,4 @@
-/** Lessons whose exercise was solved here get a mark, wherever they are listed. */
+/** Adds a check mark to the links of lessons whose exercise is solved. */
 import { progressIn } from './progress.ts'
 import { STRINGS } from './strings.ts'
 

@@ -1,4 +1,7 @@
-/** What the browser keeps for us. A browser may refuse; then the page works on, and forgets when it is left. */
+/**
+ * Wraps localStorage and sessionStorage. If the browser rejects a write, the value is kept in memory until the page is
+ * closed.
+ */
 
 export type Place = 'localStorage' | 'sessionStorage'
 
@@ -6,7 +9,7 @@ const PREFIX = 'kubefold.'
 
 const refused = new Map<string, string>()
 
-/** Keeps a value, or forgets it when it is undefined; false when the browser refuses. */
+/** Stores a value, or removes it if it is undefined. Returns false if the browser rejects the write. */
 export function keep(place: Place, name: string, value: unknown): boolean {
   const text = JSON.stringify(value) as string | undefined
   refused.delete(name)
@@ -20,7 +23,7 @@ export function keep(place: Place, name: string, value: unknown): boolean {
   }
 }
 
-/** As it was written down: whoever reads it says what is wrong with it. */
+/** The raw stored text. The caller validates it. */
 export function keptText(place: Place, name: string): string | undefined {
   try {
     return refused.get(name) ?? globalThis[place].getItem(PREFIX + name) ?? undefined

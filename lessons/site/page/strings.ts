@@ -1,4 +1,4 @@
-/** Every sentence of the page itself, by language. What kubectl and the cluster say is theirs, and stays as it is. */
+/** The site's UI strings, by language. Output from kubectl and the cluster is not translated. */
 
 export type Language = 'en' | 'zh-cn'
 

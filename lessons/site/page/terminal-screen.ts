@@ -1,4 +1,4 @@
-/** The terminal on the page: how it looks, how one gets out of it, and that names in it lead to the map. */
+/** The xterm.js terminal: its themes, keyboard focus handling, and links from object names to the map. */
 import { FitAddon } from '@xterm/addon-fit'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
@@ -20,9 +20,9 @@ import {
 export interface TerminalScreen {
   readonly print: (pieces: readonly Piece[], anew: boolean) => void
   readonly setPrompt: (prompt: string) => void
-  /** Puts a command at the prompt, ready to be run. */
+  /** Puts a command at the prompt without running it. */
   readonly propose: (command: string) => void
-  /** A key of the touch keyboard. */
+  /** Sends a key from the touch keyboard. */
   readonly key: (data: string) => void
   readonly focus: () => void
   readonly setDark: (dark: boolean) => void
@@ -103,7 +103,7 @@ function letFocusOut(terminal: Terminal): void {
   })
 }
 
-/** Names of things on the map can be clicked. */
+/** Makes the names of objects on the map clickable. */
 function linkNames(terminal: Terminal, host: TerminalHost): void {
   const linkAt = (row: number, match: RegExpMatchArray): ILink => {
     const start = match.index! + 1

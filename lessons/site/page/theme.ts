@@ -1,8 +1,8 @@
-/** Light or dark: what is drawn by hand follows the page. */
+/** Tracks the page's light or dark theme, for widgets that are not styled with CSS. */
 
 const isDark = (): boolean => document.documentElement.dataset.theme !== 'light'
 
-/** Tells now and after every change; what it gives back ends that. */
+/** Calls the listener now and after every change. Returns an unsubscribe function. */
 export function followTheme(tell: (dark: boolean) => void): () => void {
   tell(isDark())
   const observer = new MutationObserver(() => tell(isDark()))

@@ -1,10 +1,10 @@
-/** Commands in the text can be put at the prompt by a press: the reader decides, and Enter still is theirs. */
+/** Adds a button to each command in a lesson that puts it at the prompt without running it. */
 import { propose } from './connection.ts'
 import { STRINGS } from './strings.ts'
 
 const isChinese = (): boolean => document.documentElement.lang === 'zh-CN'
 
-/** The command with the lines that go on with it. */
+/** The command, including its continuation lines. */
 function commandAt(line: Element): string {
   const lines = [line.textContent!.trim().slice(2)]
   for (let next = line.nextElementSibling; next?.textContent?.startsWith('> '); next = next.nextElementSibling)

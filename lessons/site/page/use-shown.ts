@@ -1,11 +1,11 @@
-/** What the islands read: all of it, or one thing computed from it. */
+/** Hooks that subscribe components to the shared UI state. */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Scene } from '../worker/scene.ts'
 import { current, NOTHING_SHOWN, type Shown, subscribe } from './connection.ts'
 
 /**
- * Renders again when what is picked is another value. Begins as the page was built, before anything ran: an island that wakes up late
- * would otherwise keep what the build wrote.
+ * Rerenders when the selected value changes. It starts from the initial state that the build rendered, because an
+ * island that hydrates late would otherwise keep stale markup.
  */
 export function useShown<T>(pick: (shown: Shown) => T): T {
   const [value, setValue] = useState(() => pick(NOTHING_SHOWN))
@@ -29,7 +29,7 @@ export const withoutSystem = (scene: Scene): Scene => ({
   happenings: scene.happenings.filter((happening) => !isSystem(happening)),
 })
 
-/** The cluster as it is to be shown: with or without what it runs for itself. */
+/** The scene, without system objects unless they are enabled. */
 export function useScene(): Scene | undefined {
   const scene = useShown((shown) => shown.scene)
   const system = useShown((shown) => shown.system)

@@ -1,4 +1,4 @@
-/** The editor for manifests: CodeMirror with YAML, and under each wrong place what the engine's strict decoder says about it. */
+/** The manifest editor: CodeMirror with YAML highlighting, and inline errors from the engine's strict decoder. */
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
 import { yaml } from '@codemirror/lang-yaml'
 import {

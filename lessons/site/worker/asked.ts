@@ -1,6 +1,6 @@
 /**
- * What the worker does only when it is asked: it completes a line, shows an object, reads a manifest, looks at the laws, begins exercises and
- * grades them. A part of its own, because the first picture of a cluster needs none of it.
+ * The worker's on-demand features: completion, inspection, manifest validation, invariants and exercise grading. The
+ * first render of a cluster needs none of them.
  */
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
@@ -11,7 +11,7 @@ export { inspect } from './inspect.ts'
 export { lawsOf } from './laws.ts'
 export { problemsOf } from './problems.ts'
 
-/** Those of lessons. */
+/** The exercises of lessons, excluding exams. */
 const EXERCISES = exercisesFrom(
   import.meta.glob<string>(
     [
@@ -27,7 +27,7 @@ const exam = part<typeof import('./exam.ts')>('exam')
 
 const exercisesWith = (id: string): Exercises => (EXERCISES.has(id) ? EXERCISES : exam().QUESTIONS)
 
-/** The world that an exercise begins with; undefined when there is no such exercise. */
+/** The initial world of an exercise. Undefined if the exercise does not exist. */
 export const beginExercise = (id: string, seed: number): World | undefined => exerciseWorld(exercisesWith(id), id, seed)
 
 export const gradeExercise = (id: string, began: World, world: World): Graded =>

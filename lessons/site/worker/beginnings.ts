@@ -1,4 +1,4 @@
-/** How a stage's world begins: a named cluster, or the scene of an exercise. */
+/** Creates a stage's initial world, from a preset or from an exercise. */
 import { presetWorld } from '../../../engine/cluster/presets/named.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
@@ -9,6 +9,6 @@ const EXERCISE = 'exercise:'
 
 export const presetOfExercise = (id: string): string => EXERCISE + id
 
-/** Undefined when there is no such cluster. */
+/** Undefined if the preset does not exist. */
 export const beginningOf = (preset: string, seed: number): World | undefined =>
   preset.startsWith(EXERCISE) ? asked().beginExercise(preset.slice(EXERCISE.length), seed) : presetWorld(preset, seed)

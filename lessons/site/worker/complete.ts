@@ -1,6 +1,6 @@
 /**
- * Completion at the prompt. kubectl is asked what may follow, in a fork of the world that nobody sees; names of commands and of files are
- * looked up.
+ * Tab completion. Command and file names are looked up directly. kubectl arguments come from running `kubectl
+ * __complete` in a discarded copy of the world.
  */
 
 import { act } from '../../../engine/cluster/run.ts'
@@ -17,16 +17,16 @@ import { lastKey, sortedValues } from '../../../engine/std/sorted.ts'
 import type { Completed } from './messages.ts'
 import { TERMINAL } from './session.ts'
 
-/** Where one command ends and another begins. */
+/** Matches up to the last command separator. */
 const SEPARATOR = /^(.*)(?:\||&&|;|\$\(|`)\s*/s
 
 interface Words {
   readonly words: readonly string[]
-  /** Of the last word, in the whole line. */
+  /** The offset of the last word in the line. */
   readonly from: number
 }
 
-/** The words of the command in which the line ends; the last one is being typed. */
+/** Splits the last command of the line into words. The final word is the one being completed. */
 function wordsAt(line: string): Words {
   const start = SEPARATOR.exec(line)?.[0].length ?? 0
   const words = line.slice(start).split(/\s+/)
@@ -45,7 +45,7 @@ export const commandNames = (): readonly string[] =>
 
 const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
 
-/** What a line would print, in a world that is thrown away. */
+/** Runs a command line in a discarded copy of the world, and returns its stdout. */
 export function tryOut(world: World, line: string): string {
   const after = act(world, { type: 'line/entered', terminal: TERMINAL, line })
   const from = (lastKey(terminalOf(world, TERMINAL).printed) ?? 0) + 1
@@ -100,7 +100,7 @@ function offerFor(world: World, words: readonly string[]): Offer {
   return offer.files || wantsFile ? filesOffer(world, word) : offer
 }
 
-/** What could stand where the line ends. */
+/** Returns the completions for the end of the line. */
 export function complete(world: World, line: string): Completed {
   const { words, from } = wordsAt(line)
   if (!isIdle(terminalOf(world, TERMINAL).shell)) return { from, words: [], open: false }

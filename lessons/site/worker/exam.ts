@@ -1,4 +1,4 @@
-/** The questions of exams. No lesson needs them, so they are loaded with the first exam. */
+/** The exam questions, which only exam pages load. */
 import { exercisesFrom } from './exercise.ts'
 
 export const QUESTIONS = exercisesFrom(

@@ -1,7 +1,4 @@
-/**
- * The seam between the page and the exercises: how a graded exercise begins, and how far a world has come in it. Nothing here knows where the
- * files come from, so it runs in the page's worker and in a test alike.
- */
+/** Loads, starts and grades exercises. The caller supplies the files, so this runs both in the worker and in tests. */
 import { beginExercise, gradingOf } from '../../../engine/check/grading/begin.ts'
 import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
 import { type Graded as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
@@ -10,7 +7,7 @@ import type { World } from '../../../engine/cluster/world.ts'
 
 export interface KnownExercise {
   readonly exercise: Exercise
-  /** What lies in its folder `scene`, applied or not, by paths below the exercise's folder. */
+  /** The files in its `scene` folder, by path relative to the exercise folder. */
   readonly files: Readonly<Record<string, string>>
 }
 
@@ -18,13 +15,13 @@ export interface KnownExercise {
 export type Exercises = ReadonlyMap<string, KnownExercise>
 
 export interface Graded extends GradedWorld {
-  /** False when there is no grader for this exercise: the panel says so instead of praising. */
+  /** False if the exercise is unknown, in which case the panel shows a notice. */
   readonly loaded: boolean
 }
 
 const NOT_LOADED: Graded = { loaded: false, tasks: [], score: { got: 0, of: 0 }, done: false }
 
-/** Reads exercises out of texts by path: `…/01-pods/your-first-pod/exercise.yaml` and what lies beside it. */
+/** Parses exercises from file contents by path: each `exercise.yaml` and its `scene` folder. */
 export function exercisesFrom(texts: Readonly<Record<string, string>>): Exercises {
   const found = new Map<string, KnownExercise>()
   for (const [path, text] of Object.entries(texts)) {
@@ -39,7 +36,7 @@ export function exercisesFrom(texts: Readonly<Record<string, string>>): Exercise
   return found
 }
 
-/** The world an exercise begins with; undefined when there is no such exercise. */
+/** The initial world of an exercise. Undefined if the exercise does not exist. */
 export function exerciseWorld(exercises: Exercises, id: string, seed: number): World | undefined {
   const known = exercises.get(id)
   return known && beginExercise(known.exercise, { ...HOME_FILES, ...known.files }, seed)

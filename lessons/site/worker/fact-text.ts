@@ -1,7 +1,7 @@
-/** A fact as a line for people: what happened, to whom. */
+/** Formats a fact as one readable line, for single-stepping. */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 
-/** Fields that say which fact it is, in the order in which one would say them. */
+/** The fields that identify a fact, in display order. */
 const TELLING = ['client', 'machine', 'from', 'key', 'container', 'image', 'probe', 'line', 'path', 'press'] as const
 
 /** `request/arrived · deployment-controller · default/web` */

@@ -1,4 +1,7 @@
-/** What of a session is sent to the page: all that it shows, and only what is new. */
+/**
+ * Builds the frames that the worker sends to the page. The scene and the terminal output are included only when they
+ * have changed.
+ */
 
 import { beginningOf, sharedFrom } from '../../../engine/cluster/history.ts'
 import type { PrintedText, Terminal } from '../../../engine/cluster/terminal/terminal.ts'
@@ -13,7 +16,7 @@ import type { Frame } from './messages.ts'
 import { sceneOf } from './scene.ts'
 import { type Session, TERMINAL } from './session.ts'
 
-/** What the page has got so far. */
+/** What the page has received so far. */
 export interface Sent {
   readonly store: World['server']['store'] | undefined
   readonly faults: World['faults'] | undefined
@@ -21,7 +24,7 @@ export interface Sent {
   readonly printed: PrintedText | undefined
   readonly number: number
   readonly deeds: number
-  /** Revision of the beginning: what the preset did itself is no news. */
+  /** The initial store revision. Earlier writes come from the preset, and are not shown as activity. */
   readonly from: number
 }
 
@@ -35,7 +38,7 @@ export const nothingSent = (from: number): Sent => ({
   from,
 })
 
-/** The file that an editor which runs in the terminal was started on. */
+/** The file that a terminal editor command has open. */
 function editedFile(shell: Shell): string | undefined {
   for (const task of Object.values(shell.tasks)) {
     const top = task.frames.at(-1)
@@ -49,7 +52,7 @@ function editedFile(shell: Shell): string | undefined {
 const isSame = (one: PrintedText | undefined, other: PrintedText | undefined): boolean =>
   one?.at === other?.at && one?.text === other?.text && one?.stream === other?.stream
 
-/** What was printed since; everything, when what was sent is not part of it any more. */
+/** The new output. Returns all of it if the output already sent was undone. */
 function printedSince({ printed }: Terminal, sent: Sent): Frame['printed'] {
   const last = lastKey(printed) ?? 0
   const extends_ = sent.number === 0 || isSame(getSorted(printed, sent.number), sent.printed)
@@ -79,7 +82,7 @@ function steadyPart({ history, seen, looking, speed, settling, undone }: Session
   }
 }
 
-/** `drawing` is false when a new picture of the cluster can wait for the next frame. */
+/** If `includeScene` is false, a scene update waits for a later frame. */
 export function frameOf(session: Session, sent: Sent, drawing = true): readonly [Frame, Sent] {
   const { seen, history, stepped } = session
   const { store } = seen.server

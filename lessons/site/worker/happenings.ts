@@ -1,4 +1,4 @@
-/** What was written lately, as lines for people: who did what to whom. Heartbeats and bookkeeping are left out. */
+/** Builds the activity log from the store's recent changes, omitting heartbeats and bookkeeping. */
 
 import type { KubeObject, ManagedFieldsEntry } from '../../../engine/api/object.ts'
 import type { Deployment, Event, Node, Pod, ReplicaSet } from '../../../engine/api/types.generated.ts'
@@ -8,7 +8,7 @@ import { remembered } from '../../../engine/std/remembered.ts'
 import { instantOf } from '../../../engine/std/time.ts'
 import { type Happening, podView } from './scene.ts'
 
-/** Written so often, or so far behind the stage, that a line for each would hide the others. */
+/** Resources whose writes would drown out the others. */
 const QUIET: ReadonlySet<string> = new Set([
   'leases.coordination.k8s.io',
   'endpoints',
@@ -20,7 +20,7 @@ const QUIET: ReadonlySet<string> = new Set([
 
 const timesOf = (entry: ManagedFieldsEntry): string => `${entry.manager} ${entry.subresource ?? ''} ${entry.time ?? ''}`
 
-/** The manager whose entry is new or newer. */
+/** The field manager whose entry was added or updated. */
 function writerOf({ before, after }: LoggedChange): string {
   const known = new Set(before?.metadata.managedFields?.map(timesOf))
   const entries = after?.metadata.managedFields ?? []
@@ -67,17 +67,17 @@ function story({ resource, before, after }: LoggedChange): string | undefined {
   return STORIES[resource]?.(before as never, after as never)
 }
 
-/** A happening without its time. */
+/** A log entry without its time. */
 type Told = Omit<Happening, 'at'>
 
 const isBinding = ({ resource, before, after }: LoggedChange): boolean =>
   resource === 'pods' && !(before as Pod | undefined)?.spec?.nodeName && !!(after as Pod | undefined)?.spec?.nodeName
 
-/** Events that say what a change beside them says too, and those that only come again and again. */
+/** Event reasons that duplicate another entry. `REPEATED` matches those whose repeats are omitted. */
 const TOLD = new Set(['Scheduled'])
 const REPEATED = /^(BackOff|Unhealthy|FailedScheduling)$/
 
-/** What a Pod's kubelet or the scheduler said about it. */
+/** Describes an Event about a Pod. */
 function wordOf({ revision, before, after }: LoggedChange): Told | undefined {
   const { involvedObject: about, reason = '', message = '', reportingComponent: who = '' } = (after ?? before) as Event
   if (!after || about.kind !== 'Pod' || TOLD.has(reason) || (before && REPEATED.test(reason))) return undefined
@@ -87,7 +87,7 @@ function wordOf({ revision, before, after }: LoggedChange): Told | undefined {
 
 const shortKey = (key: string): string => (key.startsWith('default/') ? key.slice('default/'.length) : key)
 
-/** A change as a line for people; undefined when it is not worth one. */
+/** Describes a change. Undefined if it is not worth showing. */
 function toldOf(change: LoggedChange): Told | undefined {
   const { revision, resource, key, before, after } = change
   if (resource === 'events') return wordOf(change)
@@ -98,7 +98,7 @@ function toldOf(change: LoggedChange): Told | undefined {
   return { revision, who, what: `${kind} ${shortKey(key)} ${told}`, resource, key }
 }
 
-/** A change does not say when it was; the newest of its times does, to the second. */
+/** Changes have no timestamp, so this uses the object's latest one, accurate to a second. */
 function instantOfChange({ after, before }: LoggedChange): number {
   const { metadata } = (after ?? before) as KubeObject
   const times = metadata.managedFields?.map(({ time }) => instantOf(time ?? '') ?? 0) ?? []
@@ -110,7 +110,7 @@ const readChange = remembered((change: LoggedChange) => ({ instant: instantOfCha
 const LOOKED_AT = 2000
 const MOST = 200
 
-/** The latest of them, newest last. No change is earlier than the one before it, whatever the object says. */
+/** The latest entries, oldest first. Times are clamped so that they never decrease. */
 export function happeningsOf(world: World, from: number): readonly Happening[] {
   const { store } = world.server
   const since = Math.max(from, store.revision - LOOKED_AT, compactedTo(store))

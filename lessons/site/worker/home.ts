@@ -1,4 +1,4 @@
-/** The files of the terminal that the editor offers: those in the home directory, without hidden ones. */
+/** The files that the editor lists: those in the terminal's home directory, except hidden ones. */
 import { HOME } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { getSorted, sortedEntries } from '../../../engine/std/sorted.ts'

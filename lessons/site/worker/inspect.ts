@@ -1,4 +1,4 @@
-/** What `kubectl` would say about one object, asked in a fork that nobody sees. */
+/** Renders one object as YAML or as `kubectl describe` output, without affecting the user's world. */
 import type { World } from '../../../engine/cluster/world.ts'
 import type { Tree } from '../../../engine/std/tree.ts'
 import { formatYaml } from '../../../engine/std/yaml.ts'
@@ -20,7 +20,7 @@ function yamlOf(world: World, resource: string, key: string): string {
   return formatYaml({ ...object, metadata } as unknown as Tree)
 }
 
-/** Empty when there is no such object at that moment. */
+/** Empty if the object does not exist at that time. */
 export function inspect(world: World, resource: string, key: string, as: Inspected): string {
   if (!objectAt(world, resource, key)) return ''
   return as === 'yaml' ? yamlOf(world, resource, key) : tryOut(world, `kubectl describe ${wordsFor(resource, key)}`)

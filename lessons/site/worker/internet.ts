@@ -1,4 +1,4 @@
-/** The internet for a command that names an address. Nothing is asked for before somebody types one. */
+/** Fetches a real URL when a command references one. Nothing is fetched otherwise. */
 import { lendInternet, type Page } from '../../../engine/cluster/internet.ts'
 import { missing } from '../../../engine/std/part.ts'
 
@@ -6,11 +6,11 @@ const PAGE = 'page '
 
 lendInternet((address) => missing(PAGE + address))
 
-/** The address, when what is missing is a page. */
+/** Returns the URL if the missing dependency is a web page. */
 export const addressIn = (part: string): string | undefined =>
   part.startsWith(PAGE) ? part.slice(PAGE.length) : undefined
 
-/** Where the same can be read by other sites: the usual addresses do not let browsers in. */
+/** Rewrites URLs that do not allow cross-origin requests to equivalent ones that do. */
 const OPEN: readonly (readonly [usual: RegExp, open: string])[] = [
   [
     /^https:\/\/(?:k8s|kubernetes)\.io\/examples\//,

@@ -1,4 +1,4 @@
-/** The texts that `kubectl explain` prints: a part of the engine that is no code, fetched when somebody first asks. */
+/** The field descriptions for `kubectl explain`, fetched on first use. */
 import { type Descriptions, lendDescriptions } from '../../../engine/api/descriptions.ts'
 import { missing } from '../../../engine/std/part.ts'
 
@@ -8,7 +8,7 @@ let texts: Descriptions | undefined
 
 lendDescriptions(() => texts ?? missing(TEXTS))
 
-/** Says whether they came; without them fields go undescribed. */
+/** Returns whether the fetch succeeded. On failure, fields have no descriptions. */
 export async function fetchTexts(): Promise<boolean> {
   const address = `${import.meta.env.BASE_URL.replace(/\/$/, '')}/descriptions.json`
   try {

@@ -1,8 +1,8 @@
-/** What was last said about a Pod in an Event: on the map it tells how far a Pod is that is not ready yet. */
+/** Summarizes a Pod's latest Event, which the map shows while the Pod is not ready. */
 import type { Event, Pod } from '../../../engine/api/types.generated.ts'
 import { objectsBetween, type Store } from '../../../engine/etcd/store.ts'
 
-/** Names of Events begin with the name of what they are about; `'/'` is the character after `'.'`. */
+/** Event names start with the object's name and a dot. `'/'` is the character after `'.'`. */
 function eventsAbout(store: Store, { metadata: { namespace, name, uid } }: Pod): readonly Event[] {
   const beginning = `${namespace}/${name}`
   const events = objectsBetween(store, 'events', `${beginning}.`, `${beginning}/`)
@@ -11,7 +11,10 @@ function eventsAbout(store: Store, { metadata: { namespace, name, uid } }: Pod):
 
 const written = ({ metadata }: Event): number => Number(metadata.resourceVersion)
 
-/** `Pulling image "registry.example/team/web:2"` → `Pulling web:2`; of others the reason is enough, unless something went wrong. */
+/**
+ * `Pulling image "registry.example/team/web:2"` → `Pulling web:2`. Failures show the message, and other Events only the
+ * reason.
+ */
 const inShort = ({ reason = '', message = '' }: Event): string =>
   reason === 'Pulling'
     ? message.replace(/image "(?:.*\/)?(.*)"/, '$1')
@@ -19,7 +22,7 @@ const inShort = ({ reason = '', message = '' }: Event): string =>
       ? message
       : reason
 
-/** Empty when nothing was said. */
+/** Empty if the Pod has no Events. */
 export function lastWordOn(store: Store, pod: Pod): string {
   const events = eventsAbout(store, pod)
   const last = events.toSorted((one, other) => written(one) - written(other)).at(-1)

@@ -1,4 +1,4 @@
-/** The sentences that hold of every cluster that works, and whether they hold of this one at this moment. */
+/** Evaluates the built-in invariants against the current world. */
 import { PROPERTIES } from '../../../engine/check/properties/cluster.ts'
 import { nameOfObject, type Property, sentenceOf, type Violation } from '../../../engine/check/properties/property.ts'
 import type { World } from '../../../engine/cluster/world.ts'
@@ -24,7 +24,7 @@ function brokenIn(property: Property, world: World): readonly Violation[] | unde
   })
 }
 
-/** Those that can be read off one state; sentences about steps are for the search. */
+/** Includes only properties of a single state. Properties of transitions need a Check run. */
 export function lawsOf(world: World): readonly Law[] {
   return PROPERTIES.flatMap((property) => {
     const broken = brokenIn(property, world)

@@ -1,4 +1,4 @@
-/** The members of etcd as the page draws them: who leads, who hears whom, and the end of each log. */
+/** The view model of the etcd members: their Raft roles, their connectivity, and the tail of each log. */
 
 import { linkName, type World } from '../../../engine/cluster/world.ts'
 import { lastIndex } from '../../../engine/etcd/raft/log.ts'
@@ -7,7 +7,7 @@ import { getSorted, hasSorted, sortedValues } from '../../../engine/std/sorted.t
 
 export interface EntryView {
   readonly index: number
-  /** Of the leader who wrote it; undefined where there is no entry, or no longer. */
+  /** The entry's Raft term. Undefined if the entry is missing or compacted. */
   readonly term: number | undefined
   readonly committed: boolean
 }
@@ -22,7 +22,7 @@ export interface MemberView {
   readonly entries: readonly EntryView[]
 }
 
-/** So many entries of each log are shown. */
+/** The number of log entries shown per member. */
 const SHOWN = 12
 
 const isRunning = ({ controlPlane, faults }: World, name: string): boolean =>
@@ -35,7 +35,7 @@ function roleOf(world: World, { name, role, membership }: Member): MemberRole {
   return role === 'follower' ? 'follows' : 'asks'
 }
 
-/** Undefined in clusters whose control plane runs beside the machines. */
+/** Undefined unless the control plane runs on simulated machines. */
 export function membersOf(world: World): readonly MemberView[] | undefined {
   if (!world.controlPlane) return undefined
   const members = sortedValues(world.controlPlane.etcd)

@@ -1,6 +1,6 @@
 /**
- * What the page and the engine say to each other: plain data both ways. The page asks and shows; it never holds a piece of the
- * cluster of its own that could disagree with the world.
+ * The message protocol between the page and the engine worker. The page only sends commands and displays frames; all
+ * cluster state lives in the worker.
  */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { Shared, Unreadable } from '../../../engine/cluster/history.ts'
@@ -9,7 +9,7 @@ import type { Law } from './laws.ts'
 import type { FileProblem } from './problems.ts'
 import type { Scene } from './scene.ts'
 
-/** How a stage begins. */
+/** The preset and seed that a stage starts from. */
 export interface Beginning {
   readonly preset: string
   readonly seed: number
@@ -17,7 +17,7 @@ export interface Beginning {
 
 export type Inspected = 'yaml' | 'describe'
 
-/** Asked once and answered once, by `id`. */
+/** A query, which gets exactly one response with the same `id`. */
 export type Question =
   | { readonly asks: 'completion'; readonly line: string }
   | { readonly asks: 'inspection'; readonly resource: string; readonly key: string; readonly as: Inspected }
@@ -30,10 +30,10 @@ export type Question =
   | { readonly asks: 'grade'; readonly exercise: string }
 
 export interface Completed {
-  /** Where in the line the word begins that is completed. */
+  /** The offset of the word being completed. */
   readonly from: number
   readonly words: readonly string[]
-  /** More will follow the word directly: `pod/`, a directory. */
+  /** The word is incomplete, such as `pod/` or a directory, so no space is appended. */
   readonly open: boolean
 }
 
@@ -51,7 +51,7 @@ export interface Answers {
 
 export type Order =
   | { readonly order: 'begin'; readonly beginning: Beginning }
-  /** What a link or the tab's storage carries; when it cannot be read, the stage begins as `beginning` says. */
+  /** Opens a session from a share link or storage. Falls back to `beginning` if it is unreadable. */
   | { readonly order: 'open'; readonly text: string; readonly beginning: Beginning }
   | { readonly order: 'enter'; readonly lines: readonly string[] }
   | { readonly order: 'press'; readonly press: 'interrupt' | 'endOfInput' }
@@ -74,31 +74,31 @@ export interface Piece {
 
 export interface Frame {
   readonly now: number
-  /** How far the past reaches, and the present. */
+  /** The earliest time in the history. `ends` is the present. */
   readonly begins: number
   readonly ends: number
   readonly looking: boolean
   readonly speed: number
   readonly settling: boolean
-  /** Facts that have happened. */
+  /** The number of facts processed so far. */
   readonly happened: number
   readonly prompt: string
-  /** Something runs in the terminal. */
+  /** A command is running in the terminal. */
   readonly busy: boolean
-  /** An editor was started on this file. */
+  /** The file that a terminal editor command has open. */
   readonly editing: string | undefined
   readonly undoable: boolean
   readonly redoable: boolean
-  /** Absent when nothing has changed since the last frame. */
+  /** Absent if unchanged since the last frame. */
   readonly scene?: Scene
   readonly printed?: { readonly anew: boolean; readonly pieces: readonly Piece[] }
-  /** The fact that a step has just let happen. */
+  /** The fact that the last single step processed. */
   readonly stepped?: string
-  /** What was done so far, to be kept by the page; absent when nothing was. */
+  /** The session for the page to save. Absent if there are no new actions. */
   readonly shared?: Shared
 }
 
-/** Why what was asked for could not be opened. */
+/** Why a session or resource could not be loaded. */
 export type Refusal = Unreadable | 'no-such-cluster' | 'no-texts'
 
 export type News =

@@ -1,6 +1,6 @@
 /**
- * Work of the worker that may need more of the engine than has been loaded: kubectl, a shell, a rare image. Nothing has happened when
- * that is noticed, so the part is loaded and the same work done again; what comes meanwhile waits its turn.
+ * Lazy loading in the worker. Work that needs a module that is not loaded throws before it has any effect, and is
+ * retried after the load. Other work is queued meanwhile.
  */
 import { isMissingPart } from '../../../engine/std/part.ts'
 
@@ -14,7 +14,7 @@ type Load = (part: string) => Promise<unknown>
 
 type Work = () => void
 
-/** In order; undefined while no part is being loaded. */
+/** The queued work, in order. Undefined while no module is loading. */
 let waiting: Work[] | undefined
 
 function goOn(): void {
@@ -23,7 +23,7 @@ function goOn(): void {
   for (const one of work) one()
 }
 
-/** Does the work now, or as soon as the parts of the engine are there that it needs. */
+/** Runs the work now, or once the modules that it needs are loaded. */
 export function withParts(work: Work, load: Load, failed: (problem: unknown) => void): void {
   const again = () => withParts(work, load, failed)
   if (waiting) {

@@ -1,7 +1,4 @@
-/**
- * What is wrong with a manifest before it is applied, each with its place: the same strict decoding that the API server does, in the same
- * words.
- */
+/** Validates a manifest in the editor with the API server's strict decoder, and maps each error to a line. */
 import { isMap, isPair, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml'
 import { decode } from '../../../engine/api/decode.ts'
 import { kindOfObject } from '../../../engine/api/schema-table.ts'
@@ -12,7 +9,7 @@ import { parseYaml, splitYaml, type YamlPart } from '../../../engine/std/yaml.ts
 const checks = partOfEngine<typeof import('../../../engine/check/spec/command.ts')>('checks')
 
 export interface FileProblem {
-  /** Counted from one. */
+  /** 1-based. */
   readonly line: number
   readonly says: string
 }
@@ -32,7 +29,7 @@ function childOf(node: unknown, step: string | number): unknown {
   return node.items.find(({ key }) => isScalar(key) && String(key.value) === String(step))
 }
 
-/** Where the deepest part of the path begins that the text has. */
+/** The offset of the deepest path element that exists in the text. */
 function offsetOf(root: unknown, steps: readonly (string | number)[]): number {
   let offset = 0
   let node = root
@@ -52,13 +49,13 @@ function lineOf({ text, firstLine }: YamlPart, path: string): number {
   return firstLine - 1 + lineCounter.linePos(offsetOf(contents, stepsOf(path))).line
 }
 
-/** The path that one of the decoder's messages names. */
+/** Extracts the field path from a decoder message. */
 function pathIn(message: string): string {
   const strict = /^(?:unknown|duplicate) field "(.*)"$/.exec(message)
   return strict?.[1] ?? /Go struct field \w+\.(\S+) of type/.exec(message)?.[1] ?? 'kind'
 }
 
-/** A check is read by whoever tries it, and by no API server. */
+/** A Check is validated by the checker, not by the API server. */
 function checkProblems(part: YamlPart, check: TreeMap): readonly FileProblem[] {
   const { errors, warnings } = checks().readCheckFile(check)
   return [...errors, ...warnings].map(({ path, message, fix = '' }) => {

@@ -1,7 +1,4 @@
-/**
- * The cluster as the map, the table and the tree show it: a small, flat picture of what is in the store. Each object is looked at once, until
- * it changes.
- */
+/** The scene: a small, flat view model of the cluster for the map and the tables. Views are memoized per object. */
 
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type {
@@ -25,7 +22,7 @@ import { instantOf } from '../../../engine/std/time.ts'
 import { lastWordOn } from './lately.ts'
 import { type MemberView, membersOf } from './members.ts'
 
-/** How a Pod is doing, in six words; each has its own shape and its own colour. */
+/** A Pod's display state. Each has its own shape and colour. */
 export type Look = 'waiting' | 'starting' | 'ready' | 'unready' | 'failing' | 'done' | 'leaving'
 
 export interface ContainerView {
@@ -45,7 +42,7 @@ export interface PodView {
   readonly look: Look
   /** The STATUS column of `kubectl get pods`. */
   readonly says: string
-  /** What its last Event says, for one that is on its way or in trouble. */
+  /** A summary of its latest Event, for a Pod that is starting or failing. */
   readonly lately: string
   readonly ready: string
   readonly restarts: number
@@ -90,7 +87,7 @@ export interface ServiceView {
   readonly type: string
   readonly address: string
   readonly ports: string
-  /** Keys of Pods behind it. */
+  /** The backing Pods, by key. */
   readonly endpoints: readonly { readonly pod: string; readonly ready: boolean }[]
 }
 
@@ -98,17 +95,17 @@ export interface IngressView {
   readonly key: string
   readonly name: string
   readonly hosts: readonly string[]
-  /** Keys of the Services to which it leads. */
+  /** The keys of its backend Services. */
   readonly services: readonly string[]
 }
 
-/** A part of the control plane. */
+/** A control plane component. */
 export interface PartView {
   readonly name: string
   readonly state: 'up' | 'down' | 'stalled'
 }
 
-/** A write that people care for. */
+/** An entry in the activity log. */
 export interface Happening {
   readonly revision: number
   readonly at: number
@@ -128,7 +125,7 @@ export interface Scene {
   readonly services: readonly ServiceView[]
   readonly ingresses: readonly IngressView[]
   readonly happenings: readonly Happening[]
-  /** Only where the control plane runs on machines. */
+  /** Present only if the control plane runs on simulated machines. */
   readonly members?: readonly MemberView[]
 }
 
@@ -209,7 +206,7 @@ const makeDeploymentView = (deployment: Deployment): DeploymentView => ({
   paused: deployment.spec?.paused ?? false,
 })
 
-/** Objects never change, they are replaced: each is looked at once. */
+/** Objects are immutable, so each version is converted once. */
 export const podView = remembered(makePodView)
 const SETTLED: ReadonlySet<Look> = new Set(['ready', 'done', 'leaving'])
 
@@ -283,13 +280,13 @@ function partState(world: World, name: string): PartView['state'] {
   return hasSorted(world.faults.stalled, name) ? 'stalled' : 'up'
 }
 
-/** The parts that can fail, by the name under which they can be killed. The API server and the store cannot, here. */
+/** The components that can be stopped, by their fault target name. The API server and etcd are not among them. */
 function partsOf(world: World): readonly PartView[] {
   const scheduler = COHORTS.filter((name) => name === 'kube-scheduler')
   return [...scheduler, ...sortedKeys(world.controllers)].map((name) => ({ name, state: partState(world, name) }))
 }
 
-/** The namespace's own Service is in every cluster and tells nothing. */
+/** The built-in `kubernetes` Service is hidden. */
 const isOwnDoor = ({ metadata }: KubeObject): boolean =>
   metadata.namespace === 'default' && metadata.name === 'kubernetes'
 

@@ -13,7 +13,7 @@ const BEGINNING = presetWorld('two-nodes', 1)!
 const begin = (): Session => beginSession('two-nodes', 1, BEGINNING)
 const never = () => false
 
-/** Lets time pass in slices of so many facts at most. */
+/** Advances time in slices of at most `maxFacts` facts. */
 function passInSlices(session: Session, millis: number, most: number): Session {
   const until = session.history.world.now + millis
   let next = session

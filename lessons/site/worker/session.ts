@@ -1,6 +1,6 @@
 /**
- * What a visitor does to a world and its past: type, wait, step, look back, branch, undo. Everything is a pure function from session to
- * session; the worker around it owns the clock and the wire.
+ * The user's operations on a world and its history: enter commands, advance, step, seek, branch and undo. All are pure
+ * functions on the session; worker.ts owns the clock and the messaging.
  */
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import { beginHistory, branchAt, doNow, type History, passTime, worldAt } from '../../../engine/cluster/history.ts'
@@ -13,7 +13,7 @@ import { factText } from './fact-text.ts'
 
 export const TERMINAL = 'main'
 
-/** Until when nothing must have been written for the cluster to count as quiet. */
+/** The state of a run until idle: the last revision, when it was written, and the time limit. */
 interface Settling {
   readonly revision: number
   readonly since: Millis
@@ -22,13 +22,13 @@ interface Settling {
 
 export interface Session {
   readonly history: History
-  /** Milliseconds of the cluster's time for each of the visitor's; 0 is a pause. */
+  /** Simulated milliseconds per real millisecond. Zero means paused. */
   readonly speed: number
-  /** The instant of the past that is being looked at. */
+  /** The past instant being viewed, if any. */
   readonly looking: Millis | undefined
   readonly seen: World
   readonly settling: Settling | undefined
-  /** Lines that wait until the terminal takes them. */
+  /** Input lines queued until the terminal is ready. */
   readonly waiting: readonly string[]
   readonly undone: readonly History[]
   readonly stepped: string | undefined
@@ -50,7 +50,7 @@ export function newSession(history: History): Session {
 export const beginSession = (preset: string, seed: number, world: World): Session =>
   newSession(beginHistory(preset, seed, world))
 
-/** The present is seen unless the visitor looks back. */
+/** The view follows the present unless the user is viewing the past. */
 const withHistory = (session: Session, history: History): Session => ({
   ...session,
   history,
@@ -87,20 +87,20 @@ function takeWaiting(session: Session): Session {
   return waiting === session.waiting ? session : { ...withHistory(session, history), waiting }
 }
 
-/** Does something now. What had been undone is forgotten. */
+/** Applies a user action now, and clears the redo stack. */
 export function happen(session: Session, fact: Fact): Session {
   const present: Session = { ...session, undone: [], stepped: undefined }
   return takeWaiting(withHistory(present, doNow(present.history, fact)))
 }
 
-/** Lines that were typed or pasted; each waits until the terminal takes it. What runs already gets them at once. */
+/** Queues typed or pasted lines. A single line goes directly to a running command. */
 export function enter(session: Session, lines: readonly string[]): Session {
   const present: Session = { ...session, undone: [], stepped: undefined, waiting: [...session.waiting, ...lines] }
   if (takesLine(present.history) || lines.length !== 1 || session.waiting.length > 0) return takeWaiting(present)
   return happen(session, entering(session, lines[0]!))
 }
 
-/** Interrupting also forgets what was pasted and not yet run. */
+/** An interrupt also discards the queued lines. */
 export const press = (session: Session, key: 'interrupt' | 'endOfInput'): Session =>
   happen(
     { ...session, waiting: key === 'interrupt' ? [] : session.waiting },
@@ -114,7 +114,7 @@ function stillSettling(settling: Settling, { server, now }: World): Settling | u
   return quiet ? undefined : { ...settling, revision, since }
 }
 
-/** Lets the next fact on the agenda happen, if it is due by then. */
+/** Processes the next fact if it is due by `until`. */
 function passOne(session: Session, until: Millis): Session {
   const { world } = session.history
   const due = nextDue(world.agenda)
@@ -124,14 +124,14 @@ function passOne(session: Session, until: Millis): Session {
   return settling ? { ...passed, settling: stillSettling(settling, passed.history.world) } : passed
 }
 
-/** Lets time pass until `until`, or until `over` says that it is enough for now. */
+/** Advances time to `until`, or until `shouldYield` returns true. */
 export function pass(session: Session, until: Millis, over: () => boolean): Session {
   let next = session
   while (next.history.world.now < until && !over()) next = passOne(next, until)
   return next
 }
 
-/** As `pass`, but for as long as the cluster is restless. */
+/** Advances time until the cluster is idle, or until `shouldYield` returns true. */
 export function passUntilQuiet(session: Session, over: () => boolean): Session {
   let next = session
   while (next.settling && !over()) next = passOne(next, Math.min(next.settling.since + SILENCE, next.settling.limit))
@@ -144,7 +144,7 @@ export const settleDown = (session: Session): Session => {
   return { ...session, settling, looking: undefined, seen: world }
 }
 
-/** One fact, whenever it is due; says which. */
+/** Processes the next fact, whenever it is due, and records its description. */
 export function stepOnce(session: Session): Session {
   const { world } = session.history
   const fact = nextFact(world)
@@ -156,7 +156,7 @@ export function stepOnce(session: Session): Session {
 
 export const setPace = (session: Session, speed: number): Session => ({ ...session, speed, settling: undefined })
 
-/** Looks at an instant of the past; at the present when it is undefined or not past. */
+/** Views a past instant, or the present if `at` is undefined or not in the past. */
 export function look(session: Session, at: Millis | undefined): Session {
   const { history } = session
   if (at === undefined || at >= history.world.now) return { ...session, looking: undefined, seen: history.world }
@@ -173,7 +173,7 @@ const onBranch = (session: Session, history: History): Session => ({
   stepped: undefined,
 })
 
-/** Goes on from the instant that is being looked at. What came after can be had back by `redo`. */
+/** Continues from the instant being viewed. `redo` restores the abandoned future. */
 export function branch(session: Session): Session {
   const { history, looking, undone } = session
   return looking === undefined
@@ -181,7 +181,7 @@ export function branch(session: Session): Session {
     : { ...onBranch(session, branchAt(history, looking)), undone: [...undone, history] }
 }
 
-/** The history up to, and without, its last deed. Others may have been done in the same instant. */
+/** The history just before its last action. Other actions at the same instant are kept. */
 function beforeLast(history: History): History {
   const last = history.deeds.at(-1)!
   let earlier = branchAt(history, last.at - 1)
@@ -190,13 +190,13 @@ function beforeLast(history: History): History {
   return passTime(earlier, last.at, last.happened - earlier.world.happened)
 }
 
-/** A page was fetched for what was done next. */
+/** Also undoes the URL fetches that belong to the last action. */
 function beforeLastDone(history: History): History {
   const earlier = beforeLast(history)
   return earlier.deeds.at(-1)?.fact.type === 'page/fetched' ? beforeLastDone(earlier) : earlier
 }
 
-/** Back to before the last thing that was done. */
+/** Undoes the last action. */
 export function undo(session: Session): Session {
   const { history, undone } = session
   return history.deeds.length === 0

@@ -1,6 +1,6 @@
 /**
- * The engine's worker: owns the clock and the wire, and nothing else. It lets the world follow the visitor's time in slices of a few
- * milliseconds, so that an order never waits long, and sends a frame after each.
+ * The engine's web worker. It advances the simulation in slices of a few milliseconds, so that commands from the page
+ * are handled promptly, and sends frames to the page.
  */
 import { openShared, readShared, sharedFrom } from '../../../engine/cluster/history.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
@@ -33,17 +33,17 @@ import {
 
 const SLICE_MILLIS = 8
 const FRAME_MILLIS = 40
-/** While time runs by itself, the map follows at this pace: nobody sees more, and drawing costs. */
+/** The minimum interval between scene updates while time is running, which limits the rendering cost. */
 const PICTURE_MILLIS = 120
-/** A tab that slept, or a cluster that is slower than asked, does not catch up for more than this. */
+/** The maximum real time to catch up on, after a suspended tab or a slow simulation. */
 const MOST_BEHIND_MILLIS = 250
 
 let session: Session | undefined
-/** The world as the stage began. */
+/** The stage's initial world. */
 let began: World | undefined
 let sent: Sent = nothingSent(0)
 let resting = false
-/** When the world was last brought up to the visitor's time, and when the last frame went out. */
+/** The real times of the last catch-up, the last frame and the last scene update. */
 let caughtUp = 0
 let framed = 0
 let pictured = 0
@@ -74,7 +74,7 @@ function begin({ preset, seed }: Beginning): void {
   else tell({ news: 'refused', why: 'no-such-cluster' })
 }
 
-/** What a link or the tab has kept, or else the beginning and why it cannot be had. */
+/** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
 function open(text: string, otherwise: Beginning): void {
   const shared = readShared(text)
   const world = typeof shared === 'string' ? undefined : beginningOf(shared.preset, shared.seed)
@@ -128,7 +128,7 @@ function change(order: Order): void {
   const transition = TRANSITIONS[order.order] as ((now: Session, order: Order) => Session) | undefined
   if (!session || !transition) return
   session = transition(session, order)
-  // By itself: what was done must not be done again because its picture needs a part of the engine.
+  // Guarded separately, so that the action is not repeated if rendering needs a module that is not loaded.
   guarded(sendFrame)
 }
 
@@ -140,13 +140,13 @@ function follow(order: Order): void {
   else if (session) answer(session, order.id, order.question)
 }
 
-/** It becomes part of what was done, so that a link to it needs no internet. */
+/** The response is recorded in the history, so that a share link replays without network access. */
 async function bringPage(address: string): Promise<void> {
   const page = await fetchPage(address)
   if (session) session = happen(session, { type: 'page/fetched', address, page })
 }
 
-/** Texts that cannot be fetched are done without; code that cannot be loaded is not. */
+/** A failure to fetch descriptions is tolerated. A failure to load code is not. */
 async function load(part: string): Promise<void> {
   const address = addressIn(part)
   if (address !== undefined) await bringPage(address)
@@ -154,7 +154,7 @@ async function load(part: string): Promise<void> {
   else if (!(await fetchTexts())) tell({ news: 'refused', why: 'no-texts' })
 }
 
-/** What breaks here must not take the visitor's work with it: the page keeps what was done and offers to start over. */
+/** Reports errors to the page, which keeps the user's actions and offers recovery. */
 function guarded(work: () => void, id?: number): void {
   withParts(work, load, (problem) => {
     tell({
@@ -170,7 +170,7 @@ addEventListener('message', ({ data }: MessageEvent<Order>) => {
   guarded(() => follow(data), data.order === 'ask' ? data.id : undefined)
 })
 
-/** Brings the world up to the visitor's time; false when there was nothing to do. */
+/** Advances the world to match real time, for at most one slice. */
 function catchUp(now: Session, real: number): Session {
   const end = performance.now() + SLICE_MILLIS
   const over = () => performance.now() >= end
@@ -196,5 +196,5 @@ function slice(): void {
 
 guarded(slice)
 
-// Somebody will type soon; the first picture does not wait for it.
+// Preloads the modules that the first command needs, without delaying the first frame.
 for (const part of ['person', 'asked']) loadPart(part).catch(() => undefined)

@@ -74,8 +74,6 @@ export interface Followed {
   readonly difference: string | undefined
 }
 
-// ---- asking ----
-
 interface Answer {
   readonly changes: readonly LoggedChange[]
   readonly refused: Status | undefined
@@ -142,8 +140,6 @@ function proceed(mind: Mind, key: Key, plan: readonly Command[], now: Millis): M
   const [state, rest] = settleHead(mind, key, plan, now)
   return withPlan(state, key, rest)
 }
-
-// ---- one recorded write ----
 
 /** The asks that may go out next: the first, and those of its batch. */
 function nextAsks(plan: readonly Command[]): readonly AskCommand[] {
@@ -407,8 +403,6 @@ function* ways(following: Following, mind: Mind, index: number): Generator<Match
   if (index > following.furthest) complain(following, index, 'is not what it would do')
 }
 
-// ---- one recorded refusal ----
-
 function* refusals(following: Following, mind: Mind, index: number): Generator<Mind> {
   const line = following.tape.lines[index] as RefusalLine
   const status = {
@@ -435,8 +429,6 @@ function* refusals(following: Following, mind: Mind, index: number): Generator<M
   if (!following.explains) yield mind
 }
 
-// ---- one recorded Event ----
-
 /** An Event that nothing has led to yet tells that the controller looked at something, even if it wrote nothing. */
 function witnessed(following: Following, mind: Mind, index: number): Mind | undefined {
   const { tape, controller } = following
@@ -455,8 +447,6 @@ function witnessed(following: Following, mind: Mind, index: number): Mind | unde
   }
   return undefined
 }
-
-// ---- quiet ----
 
 /** The same mind if it looked at a key as soon as the news of it had come, and there was nothing to write. */
 function lookedThen(following: Following, mind: Mind, key: Key, index: number, since: number): Mind {
@@ -541,8 +531,6 @@ function lastLooks(following: Following, mind: Mind, at: Millis): Mind {
   for (const key of looksFor(state)) state = look(state, controller, tape.stores, key, at, tape.die.recorded)
   return state
 }
-
-// ---- the whole ----
 
 function follow(following: Following, mind: Mind, position: number): Mind | undefined {
   const { tape, mine } = following

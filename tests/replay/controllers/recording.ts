@@ -200,8 +200,6 @@ export interface Recording {
   readonly endsQuiet: boolean
 }
 
-// ---- symbols and times ----
-
 const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
 /** Puts the real values back. A symbol ends where no digit follows, so `~1` is not found in `~10`; some stand in others. */
@@ -261,8 +259,6 @@ function startOf(lines: readonly RawLine[]): Millis {
   }
   return latest > earliest ? Math.round((earliest + latest) / 2) : earliest
 }
-
-// ---- lines ----
 
 interface Place {
   readonly resource: ResourceName

@@ -71,8 +71,6 @@ export interface RecordedCase {
 /** Families in which the scheduler had one worker and was started for the case: nothing was left to a race. */
 const EXACT = new Set(['serial', 'many-nodes'])
 
-// ---- what is told of one attempt ----
-
 function scoresOf(slice: Scheduler, cluster: Cluster, incoming: Incoming, outcome: Outcome & { fits: true }): Json {
   const { feasible } = outcome.found!
   const profile = profileOf(slice, incoming.pod)!
@@ -202,8 +200,6 @@ const QUEUES: Readonly<Record<QueuedPod['line'], string>> = {
   errors: 'Backoff',
   unschedulable: 'Unschedulable',
 }
-
-// ---- a watch over the scheduler ----
 
 interface Story {
   readonly attempts: Json[]
@@ -370,8 +366,6 @@ export function observe(cluster: Cluster, wanted: Observer['wanted']): Observer 
   return observer
 }
 
-// ---- steps ----
-
 /** About as long the recorder watched after each step, after one in which nobody had to wait, and when nothing happened. */
 const STEP = 750
 const QUICK_STEP = 50
@@ -537,8 +531,6 @@ function storedIn(cluster: Cluster, pod: Manifest | undefined): Json {
   })
 }
 
-// ---- comparing ----
-
 export function firstDifference(found: Json, wanted: Json, at: string): string | undefined {
   if (isDeepStrictEqual(found, wanted)) return undefined
   const isObject = (value: Json) => typeof value === 'object' && value !== null
@@ -586,8 +578,6 @@ function compareDecision(all: Json, wanted: Json, exact: boolean, at: string): s
   }
   return firstDifference({ ...found, attempts: [] }, { ...wanted, attempts: [] }, at)
 }
-
-// ---- a case ----
 
 function spacesOf({ preset, steps }: RecordedCase): ReadonlySet<string> {
   const objects = [...preset, ...steps.flatMap((step) => step.create ?? [])]

@@ -199,8 +199,6 @@ export const viewOf = (cluster: Cluster): View => {
   }
 }
 
-// ---- writing ----
-
 /** How long a controller takes to hear of something and to write what it wants. */
 const REACTING: Millis = 5
 
@@ -417,8 +415,6 @@ export function deleteObject(cluster: Cluster, { resource, key }: Named, force =
   return true
 }
 
-// ---- what the scheduler asks ----
-
 function withCondition(object: Manifest, condition: PodCondition): Manifest {
   const others = (object.status?.conditions ?? []) as PodCondition[]
   const known = others.some(({ type }) => type === condition.type)
@@ -550,8 +546,6 @@ function obey(cluster: Cluster, order: Order<SchedulerFact>): void {
     if (order.tag !== undefined) later(cluster, 0, { type: 'response/arrived', tag: order.tag, ...answer })
   }
 }
-
-// ---- time ----
 
 const atOf = (cluster: Cluster, luck: number): AtClient => ({
   now: cluster.now,

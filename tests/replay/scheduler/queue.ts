@@ -90,8 +90,6 @@ function rowsOf(timeline: readonly Json[]): readonly Row[] {
   return rows
 }
 
-// ---- the same from our own scheduler ----
-
 function perform(cluster: Cluster, act: Act): void {
   if (act.create) create(cluster, act.create)
   else if (act.delete) deleteObject(cluster, named(act.delete), act.delete.startsWith('Pod '))
@@ -173,8 +171,6 @@ function replay(
     ),
   }
 }
-
-// ---- comparing ----
 
 const TOLERANCE: Millis = 50
 /** A clock of one second, whose phase is tried in tenths. */

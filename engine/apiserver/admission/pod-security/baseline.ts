@@ -1,8 +1,8 @@
 /**
- * What the baseline level asks: nothing by which a Pod could easily take over its node.
+ * Checks of the baseline Pod Security Standard, which prevents known privilege escalations.
  *
  * Upstream: staging/src/k8s.io/pod-security-admission/policy
- * Left out: profiles of seccomp that were said in annotations, before v1.19.
+ * Left out: seccomp annotations from before v1.19.
  */
 import type { Container } from '../../../api/types.generated.ts'
 import { APP_ARMOR } from '../../../kinds/core/pod/app-armor.ts'
@@ -19,7 +19,6 @@ import {
   whoIs,
 } from './wording.ts'
 
-/** A check of one version of the standards. */
 export type Check = (pod: PodLike) => Violation | undefined
 
 const violation = (reason: string, detail: string): Violation | undefined => (detail ? { reason, detail } : undefined)
@@ -52,7 +51,7 @@ const DEFAULT_CAPABILITIES =
     ' ',
   )
 
-/** Who adds capabilities that are not allowed, and which. */
+/** Describes the containers that add forbidden capabilities. */
 export function addedBeyond(pod: PodLike, allowed: readonly string[]): string {
   const added: string[] = []
   const who = containersWhere(pod, ({ capabilities }) => {
@@ -79,7 +78,7 @@ export const hostPathVolumes: Check = ({ spec }) => {
   return volumes.length > 0 ? violation('hostPath volumes', named('volume', volumes)) : undefined
 }
 
-/** `container "c" uses hostPort 80`: which containers use what they may not. */
+/** Formats a detail such as `container "c" uses hostPort 80`. */
 function uses(pod: PodLike, thing: string, usedBy: (one: Container) => readonly string[], quote = quoted): string {
   const found = containersOf(pod).filter((one) => usedBy(one).length > 0)
   if (found.length === 0) return ''
@@ -101,7 +100,7 @@ export const hostPorts: Check = (pod) =>
     ),
   )
 
-/** Where a container lets its kubelet knock: at a host of its own choice, that could be any. */
+/** The hosts that a container's probes and lifecycle hooks make the kubelet connect to. */
 function knockedAt({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): readonly string[] {
   const handlers = [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
   return handlers
@@ -135,7 +134,7 @@ export const procMount: Check = (pod) => {
   )
 }
 
-/** In a user namespace of its own, a Pod's root is nobody on the node. */
+/** Skips a check for Pods in a user namespace, whose root is unprivileged on the node. */
 export const unlessOwnUsers =
   (check: Check): Check =>
   (pod) =>
@@ -161,7 +160,7 @@ export const seLinuxOptions =
     return violation('seLinuxOptions', `${whoIs(who)} set forbidden securityContext.seLinuxOptions: ${said.join('; ')}`)
   }
 
-/** Those that turn seccomp off in so many words. */
+/** Rejects explicitly unconfined seccomp profiles. */
 export const unconfined: Check = (pod) => {
   const values: string[] = []
   const who = whoIs(

@@ -1,9 +1,9 @@
 /**
- * Namespaces say in labels how strict they are with Pods: what they refuse, and of what they only warn. Whoever writes a template of Pods is
- * warned of what those Pods would meet, and whoever makes a namespace stricter hears which of its Pods would no longer come in.
+ * Pod Security admission, configured by namespace labels. It enforces on Pods, warns on Pod templates, and warns about
+ * existing Pods when a namespace becomes stricter.
  *
  * Upstream: staging/src/k8s.io/pod-security-admission/admission/admission.go
- * Left out: exemptions, and annotations of the audit log.
+ * Left out: exemptions, audit annotations.
  */
 import type { Labels } from '../../../api/selector.ts'
 import type { Namespace, Pod } from '../../../api/types.generated.ts'
@@ -39,7 +39,7 @@ function warnedOf(exchange: Exchange, labels: Labels, pod: PodLike): Exchange {
   return warned(exchange, [`would violate PodSecurity ${nameOf(policy)}: ${atLength(violations)}`])
 }
 
-/** Of a Pod that is there, little can change; only other containers can make it less secure. */
+/** An update is checked only if it adds ephemeral containers. */
 const isOfConcern = ({ old, object }: Exchange): boolean => {
   const count = (pod: Pod): number => pod.spec?.ephemeralContainers?.length ?? 0
   return !old || count(old as Pod) !== count(object as Pod)
@@ -72,7 +72,7 @@ const secureTemplate: Stage = (exchange) => {
 
 const LEVELS = ['privileged', 'baseline', 'restricted']
 
-/** Whether Pods that came in before might no longer do so. */
+/** Whether existing Pods might violate the new policy. */
 const isStricter = (now: Policy, before: Policy): boolean =>
   now.level !== 'privileged' &&
   (now.version !== before.version || LEVELS.indexOf(now.level) > LEVELS.indexOf(before.level))
@@ -80,7 +80,7 @@ const isStricter = (now: Policy, before: Policy): boolean =>
 const andOthers = (count: number): string =>
   count === 0 ? '' : ` (and ${count} other ${count === 1 ? 'pod' : 'pods'})`
 
-/** Pods that violate the same are told of together. */
+/** Groups Pods that have the same violations into one warning. */
 function complaints(policy: Policy, pods: readonly Pod[]): readonly string[] {
   const byReason = new Map<string, string[]>()
   for (const pod of pods) {

@@ -1,12 +1,12 @@
 /**
- * What the restricted level asks beside the baseline: that a Pod gives up in so many words what it does not need.
+ * Checks that the restricted Pod Security Standard adds to the baseline.
  *
  * Upstream: staging/src/k8s.io/pod-security-admission/policy
  */
 import { addedBeyond, type Check, unconfined } from './baseline.ts'
 import { containersWhere, culprits, named, plural, quoted, sorted, whoIs } from './wording.ts'
 
-/** What does not exist on other systems need not be given up there. */
+/** Skips a Linux-only check for Windows Pods. */
 export const onLinux =
   (check: Check): Check =>
   (pod) =>
@@ -56,7 +56,7 @@ export const restrictedVolumes: Check = ({ spec }) => {
   return { reason: 'restricted volume types', detail }
 }
 
-/** What a Pod must say itself or leave to each of its containers: those that leave it open where the Pod does too. */
+/** Describes the containers that leave a required field unset when the Pod does too. */
 const silent = (isOpen: boolean, containers: readonly string[], must: string): string =>
   isOpen && containers.length > 0 ? `pod or ${named('container', containers)} must set securityContext.${must}` : ''
 

@@ -1,5 +1,6 @@
 /**
- * The standards as a table: which check holds at which level, since which minor version. Of several for one matter the newest counts.
+ * The registry of Pod Security Standards: checks by level and minor version. The newest applicable version of each
+ * check is used.
  *
  * Upstream: staging/src/k8s.io/pod-security-admission/policy/registry.go
  */
@@ -36,9 +37,9 @@ export interface Policy {
   readonly version: string
 }
 
-/** A matter, and its checks by the minor version that brought them. */
+/** The versions of a check, by the minor version that introduced them. */
 interface Matter {
-  /** A matter of the baseline that is settled by this one at the restricted level. */
+  /** The baseline check that this one overrides. */
   readonly instead?: string
   readonly since: Readonly<Record<number, Check>>
 }
@@ -62,7 +63,7 @@ const SYSCTLS_32 = [...SYSCTLS_29, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem']
 
 const CONTAINER_TYPES = ['container_t', 'container_init_t', 'container_kvm_t']
 
-/** In the order in which violations are told. */
+/** In reporting order. */
 const BASELINE: Readonly<Record<string, Matter>> = {
   appArmorProfile: { since: { 0: appArmorProfile } },
   capabilities: { since: { 0: defaultCapabilities } },

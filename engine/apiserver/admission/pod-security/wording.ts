@@ -1,16 +1,15 @@
-/** How the checks of Pods say who is at fault: `containers "a", "b"`, `pod and container "c"`. */
+/** Finds and formats the offenders in Pod Security violations: `containers "a", "b"`, `pod and container "c"`. */
 import type { Container, Pod } from '../../../api/types.generated.ts'
 
 export type PodLike = Pick<Pod, 'metadata' | 'spec'>
 type SecurityContext = NonNullable<Container['securityContext']>
 
-/** What a check has against a Pod: in a word, and at length. */
 export interface Violation {
   readonly reason: string
   readonly detail: string
 }
 
-/** All of a Pod's containers, in the order in which they are named. */
+/** All of a Pod's containers, in reporting order. */
 export const containersOf = ({ spec }: PodLike): readonly Container[] => [
   ...(spec?.initContainers ?? []),
   ...(spec?.containers ?? []),
@@ -26,7 +25,7 @@ export const plural = (word: string, list: readonly unknown[]): string => (list.
 /** `containers "a", "b"`. */
 export const named = (word: string, names: readonly string[]): string => `${plural(word, names)} ${quoted(names)}`
 
-/** The Pod itself, and the names of its containers, where something holds. */
+/** Whether the Pod's security context matches, and the containers whose context does. */
 export interface Culprits {
   readonly pod: boolean
   readonly containers: readonly string[]
@@ -42,6 +41,6 @@ export const culprits = (pod: PodLike, holds: (context: SecurityContext) => bool
   containers: containersWhere(pod, holds),
 })
 
-/** `pod and container "c"`; empty when it is nobody. */
+/** `pod and container "c"`, or an empty string if there are no offenders. */
 export const whoIs = ({ pod, containers }: Culprits): string =>
   [...(pod ? ['pod'] : []), ...(containers.length > 0 ? [named('container', containers)] : [])].join(' and ')

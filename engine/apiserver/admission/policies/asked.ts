@@ -1,5 +1,6 @@
 /**
- * What the expressions of policies and conditions may ask about a request, worked out when they do.
+ * The lazily computed CEL variables (object, request, authorizer and others) for admission policies and match
+ * conditions.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/{cel,webhook/matchconditions}
  */
@@ -15,8 +16,6 @@ import type { User } from '../../request.ts'
 import { nameIn, requestFor, type Told } from './told.ts'
 
 export type Names = Readonly<Record<string, Value>>
-
-// ---- may they? ----
 
 function accountUser({ namespace, name: account }: NonNullable<Asked['account']>): User {
   const name = `system:serviceaccount:${namespace}:${account}`
@@ -49,11 +48,9 @@ function authorizerFor(told: Told): Special & Lazy {
   }
 }
 
-// ---- names ----
-
 const TIMES = ['creationTimestamp', 'deletionTimestamp']
 
-/** Of namespaces the types are known, so that times are times. */
+/** namespaceObject is typed, so its timestamps become CEL timestamps. */
 function namespaceValue({ exchange }: Told): Value {
   const { namespace } = exchange.request
   const value = valueOfJson((namespace && getObject(exchange.store, 'namespaces', namespace)) || null)
@@ -66,7 +63,7 @@ function namespaceValue({ exchange }: Told): Value {
   return new Map([...value, ['metadata', new Map(fields as [Value, Value][])]])
 }
 
-/** Each is worked out at most once, and only if somebody asks. */
+/** Each variable is computed at most once, on first use. */
 function lazyNames(made: Readonly<Record<string, () => Value>>): Names {
   const names: Record<string, Value> = {}
   for (const [name, make] of Object.entries(made)) {
@@ -91,13 +88,13 @@ export function namesFor(told: Told, matched: ServedKind): Names {
   })
 }
 
-/** A variable that comes to nothing says so to whoever speaks of it. */
+/** Evaluates a composited variable. An error surfaces in the expression that uses it. */
 function composed({ name, program }: NamedExpression, names: Names): Value {
   const value = program?.ask(names) ?? failed('compilation failed')
   return isFailed(value) ? failed(`composited variable "${name}" fails to evaluate: ${value.mistake}`) : value
 }
 
-/** With parameters, and with variables that may speak of one another. */
+/** Adds `params` and `variables`. Variables may refer to each other. */
 export function withVariables(names: Names, variables: readonly NamedExpression[], params: Value | undefined): Names {
   const known = new Map<string, Value>()
   const inside: Record<string, Value> = {}
@@ -112,15 +109,13 @@ export function withVariables(names: Names, variables: readonly NamedExpression[
   return inside
 }
 
-// ---- answers ----
-
-/** What an expression comes to, or in which words it does not. */
+/** Evaluates an expression and formats any error as upstream does. */
 export function answerOf({ text, program }: Expression, names: Names): Value {
   const answer = program?.ask(names) ?? failed('compilation failed')
   return isFailed(answer) ? failed(`expression '${text.trim()}' resulted in error: ${answer.mistake}`) : answer
 }
 
-/** Whether all conditions hold. One that does not settles it; else mistakes are told. */
+/** Evaluates match conditions. A false condition takes precedence over errors. */
 export function conditionsHold(conditions: readonly Expression[], names: Names): boolean | string {
   const answers = conditions.map((condition) => answerOf(condition, names))
   if (answers.includes(false)) return false

@@ -1,8 +1,8 @@
 /**
- * Policies with the bindings that make them hold somewhere, read once and in the order of their names.
+ * Pairs admission policies with their bindings and parameters, in name order.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/generic
- * Left out: a policy holds as soon as it is written, not within the second in which a real server hears of it.
+ * Left out: the informer delay. A policy takes effect as soon as it is written.
  */
 import { type PolicySpec, readPolicy } from '../../../api/expressions/policy.ts'
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
@@ -19,7 +19,6 @@ import type { Told } from './told.ts'
 export type Policy = KubeObject & { readonly spec: PolicySpec }
 export type Binding = KubeObject & { readonly spec: ValidatingAdmissionPolicyBindingSpec }
 
-/** A policy where a binding makes it hold. */
 export interface Bound {
   readonly policy: Policy
   readonly binding: Binding
@@ -38,7 +37,7 @@ export function boundPolicies({ exchange }: Told, which: 'validating' | 'mutatin
   )
 }
 
-/** In which version both see the request; undefined where one of them does not look. */
+/** The API version in which the request matches both the policy and the binding, if it does. */
 function versionFor({ policy, binding }: Bound, told: Told): ServedKind | undefined {
   const { matchConstraints = {} } = policy.spec
   const { matchResources } = binding.spec
@@ -46,7 +45,7 @@ function versionFor({ policy, binding }: Bound, told: Told): ServedKind | undefi
   return version && (!matchResources || matchedVersion(matchingOf(matchResources), told)) ? version : undefined
 }
 
-/** One way in which a bound policy is asked: with each of its parameters anew. */
+/** One evaluation of a bound policy. There is one per parameter object. */
 export interface Asking extends Bound {
   readonly version: ServedKind
   readonly names: Names

@@ -1,5 +1,5 @@
 /**
- * What policies and webhooks make of an object is read like anything that people send: it must fit its type, and what is left out is filled in.
+ * Applies mutations from policies and webhooks. The result is decoded and defaulted like a request body.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
  */
@@ -13,7 +13,7 @@ import type { Exchange } from '../../exchange.ts'
 import { internalError } from '../../refusals.ts'
 import type { Told } from './told.ts'
 
-/** The exchange with another object; the very same where nothing changed. From here on nobody's word is taken for it. */
+/** Replaces the object and marks the request as untrusted. Returns the same context if nothing changed. */
 export function changedTo({ exchange, object }: Told, draft: Draft, mode: FieldValidation): Exchange | Status {
   if (equalJson(object, draft)) return exchange
   const { resource, served, request } = exchange
@@ -25,13 +25,11 @@ export function changedTo({ exchange, object }: Told, draft: Draft, mode: FieldV
   return { ...exchange, request: asked, object: resource.strategy.defaults?.(decoded as never) ?? decoded }
 }
 
-// ---- JSON patches ----
-
 const OPERATIONS = ['add', 'copy', 'move', 'remove', 'replace', 'test']
 
 const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-/** Why an operation does not apply, as the library says it. */
+/** The error message of upstream's JSON patch library. */
 function whyNot({ op = '', path = '', from = '' }: Operation): string {
   const missing = (what: string) => `Unable to remove nonexistent key: ${lastPart(what)}: missing value`
   if (op === 'remove') return `error in remove for path: '${path}': ${missing(path)}`
@@ -44,7 +42,7 @@ function whyNot({ op = '', path = '', from = '' }: Operation): string {
   return `error in ${op} for path: '${from}': missing value`
 }
 
-/** The patched object, or what is wrong with the patch. */
+/** Returns the patched object or an error message. */
 export function patchedBy(object: Draft, operations: readonly Operation[]): Draft | string {
   let patched: unknown = object
   for (const operation of operations) {

@@ -1,9 +1,9 @@
 /**
- * Conversion of custom resources by webhook: whoever wants an object in another version than the one in which it is stored gets what the owner of
- * the resource makes of it. He may change everything but who the object is.
+ * Conversion webhooks for custom resources. The webhook converts between the storage version and the requested version,
+ * and must preserve the object's identity.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion
- * Left out: watches and the cluster's own controllers see other versions as if nothing had to be converted; reviews in v1beta1.
+ * Left out: conversion for watches and built-in controllers; v1beta1 ConversionReview.
  */
 import { type Convert, lending } from '../../../api/custom/elsewhere.ts'
 import type { JsonMap } from '../../../api/custom/inside.ts'
@@ -21,7 +21,7 @@ const PATIENCE_SECONDS = 30
 
 const REVIEW = 'apiextensions.k8s.io/v1'
 
-/** Thrown inside this file only: the request ends with this sentence. */
+/** Thrown and caught within this file. It fails the request with this message. */
 interface NotConverted {
   readonly notConverted: string
 }
@@ -50,7 +50,7 @@ const IDENTITY = ['name', 'namespace', 'uid'] as const
 
 const NAMES = { name: 'name', namespace: 'namespace', uid: 'UID' } as const
 
-/** Whether it is still the same object, in the version that was asked for. */
+/** Checks that the result has the requested version and the same identity. */
 function strangeness(before: KubeObject, after: KubeObject, wanted: string): string | undefined {
   const at = 'returned invalid object at index 0: invalid'
   if (after.apiVersion !== wanted) return `${at} groupVersion (expected ${wanted}, received ${after.apiVersion})`
@@ -61,7 +61,7 @@ function strangeness(before: KubeObject, after: KubeObject, wanted: string): str
   return `returned invalid object: must have the same ${NAMES[changed]}: ${was} != ${is}`
 }
 
-/** Of its metadata only labels and annotations may be changed. */
+/** The webhook may change only labels and annotations in metadata. */
 function withOwnMetadata(before: KubeObject, after: KubeObject): KubeObject {
   const { labels, annotations } = after.metadata
   const { labels: _, annotations: __, ...metadata } = before.metadata
@@ -89,7 +89,7 @@ function asking({ spec }: CustomResourceDefinition, store: Store, at: AtServer):
   }
 }
 
-/** The same object is asked for in the same version several times while a request is handled. */
+/** Caches conversions for the duration of one request. */
 function once(convert: Convert): Convert {
   const known = new Map<string, JsonMap>()
   return (object, apiVersion) => {
@@ -102,14 +102,14 @@ function once(convert: Convert): Convert {
 
 type Handled = readonly [ApiServer, Response]
 
-/** A list is read from a cache, and the cache is not full as long as one of its objects cannot be converted. */
+/** Lists are served from the watch cache, which cannot initialise while an object fails to convert. */
 function refused({ verb }: Request, message: string): Response {
   if (verb !== 'list') return { code: 500, body: failure(500, '', message) }
   const retry = { retryAfterSeconds: 1 }
   return { code: 429, body: failure(429, 'TooManyRequests', 'storage is (re)initializing', retry) }
 }
 
-/** Handles a request, and asks the webhook of its resource wherever an object is wanted in another version. */
+/** Handles a request with the resource's conversion webhook installed. */
 export function converting(server: ApiServer, request: Request, at: AtServer, handle: () => Handled): Handled {
   const definition = getObject(server.store, DEFINITIONS, request.resource) as CustomResourceDefinition | undefined
   if (!definition) return handle()

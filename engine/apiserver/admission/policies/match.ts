@@ -1,5 +1,5 @@
 /**
- * Whom a policy or a webhook looks at: operations on resources, in namespaces and with labels that it names.
+ * Matches a request against the rules, namespaceSelector and objectSelector of an admission policy or webhook.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/predicates
  */
@@ -16,11 +16,10 @@ export type Matching = Pick<MatchResources, 'matchPolicy' | 'namespaceSelector' 
   readonly excluded?: readonly Rule[]
 }
 
-/** A star is everything. */
 const holds = (list: readonly string[] | undefined, value: string): boolean =>
   list?.includes('*') === true || list?.includes(value) === true
 
-/** `pods` are no `pods/status`; a star before or behind the slash is every resource or every part of it. */
+/** `pods` does not match `pods/status`. Either side of the slash may be a wildcard. */
 function namesResource(patterns: readonly string[] | undefined, resource: string, subresource: string): boolean {
   return (patterns ?? []).some((pattern) => {
     const [wanted, part = ''] = pattern.split('/')
@@ -41,7 +40,7 @@ const isMeant = (rule: Rule, told: Told, { group, version, plural }: ServedKind)
   isOfScope(rule.scope, told) &&
   (!rule.resourceNames?.length || rule.resourceNames.includes(nameIn(told)))
 
-/** The version in which a rule speaks of the resource: the one that was asked for, or where others will do, any. */
+/** The version that a rule matches: the requested one, or any served version if matchPolicy is Equivalent. */
 function versionMeant(rules: readonly Rule[], told: Told, matchPolicy = 'Equivalent'): ServedKind | undefined {
   const { served, resource } = told.exchange
   const versions = matchPolicy === 'Exact' ? [served] : [served, ...resource.versions]
@@ -57,7 +56,7 @@ const labelsOf = (object: unknown): Labels | undefined => (object as Labelled | 
 const isOpen = (selector: LabelSelector | undefined): boolean =>
   !selector || (Object.keys(selector.matchLabels ?? {}).length === 0 && !selector.matchExpressions?.length)
 
-/** Namespaces themselves are looked at by their own labels; what is in none is always looked at. */
+/** A Namespace is matched by its own labels. Other cluster-scoped objects always match. */
 function isInNamespace(selector: LabelSelector | undefined, { exchange, object, old }: Told): boolean {
   if (isOpen(selector)) return true
   const { request, resource, store } = exchange
@@ -72,10 +71,10 @@ const isLabelled = (selector: LabelSelector | undefined, { object, old }: Told):
     (one) => one !== undefined && one.metadata !== undefined && matchesSelector(selector, labelsOf(one)),
   )
 
-/** Whoever guards the guards could lock everybody out. */
+/** Admission configuration is exempt, so that a broken policy or webhook can always be removed. */
 const isExempt = ({ exchange }: Told): boolean => exchange.resource.group === 'admissionregistration.k8s.io'
 
-/** In which version the request concerns whoever says this; undefined when it does not. Without rules everything does. */
+/** The API version in which the request matches, or undefined. Absent rules match every request. */
 export function matchedVersion(matching: Matching, told: Told): ServedKind | undefined {
   const { rules, excluded = [], matchPolicy, namespaceSelector, objectSelector } = matching
   if (isExempt(told) || !isInNamespace(namespaceSelector, told) || !isLabelled(objectSelector, told)) return undefined
@@ -83,7 +82,7 @@ export function matchedVersion(matching: Matching, told: Told): ServedKind | und
   return rules ? versionMeant(rules, told, matchPolicy) : told.exchange.served
 }
 
-/** As policies and their bindings say it: no rules at all are no restriction. */
+/** For policies and bindings, an empty rule list means no restriction. */
 export const matchingOf = ({ resourceRules, excludeResourceRules, ...rest }: MatchResources): Matching => ({
   ...rest,
   ...(resourceRules?.length && { rules: resourceRules }),

@@ -1,5 +1,5 @@
 /**
- * MutatingAdmissionPolicy: what is written is changed before it is looked at, by a configuration that is applied to it or by a JSON patch.
+ * MutatingAdmissionPolicy: mutates an object with an apply configuration or a JSON patch built in CEL.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/mutating
  */
@@ -30,7 +30,7 @@ function appliedTo(object: Draft, configuration: unknown, shape: Shape): Draft |
   return `error applying patch: failed to convert patch object to typed object: ${wrong}`
 }
 
-/** An object inside must be called by its place: `Object.spec.template`. */
+/** A nested object's type name must match its path, such as `Object.spec.template`. */
 function misnamed(value: Value, place: string): string | undefined {
   if (isList(value)) return value.map((item) => misnamed(item, place)).find(Boolean)
   if (!isSpecial(value) || !isMap(value.is as Value)) return undefined
@@ -40,7 +40,7 @@ function misnamed(value: Value, place: string): string | undefined {
   return [...fields].map(([name, inner]) => misnamed(inner, `${place}.${name}`)).find(Boolean)
 }
 
-/** What is made of the object, or why nothing. A test that fails ends a patch, and is no mistake. */
+/** Returns the mutated object or an error message. A failed `test` operation skips the patch without an error. */
 function madeBy(told: Told, patchType: string, answer: Value): Draft | string {
   const object = told.object!
   const made = jsonOfValue(answer)
@@ -59,7 +59,7 @@ function mutated(told: Told, asking: Asking, index: number): Exchange | Status {
   return changedTo(told, made, 'Strict')
 }
 
-/** Each change is made of what the one before left. */
+/** Each mutation sees the result of the previous one. */
 function changedAsAsked(exchange: Exchange, bound: Bound, which: number): Exchange | Status {
   let current = exchange
   const count = bound.policy.spec.mutations?.length ?? 0
@@ -74,7 +74,6 @@ function changedAsAsked(exchange: Exchange, bound: Bound, which: number): Exchan
   return current
 }
 
-/** What a policy makes of the object where it holds. */
 export function changedByPolicy(exchange: Exchange, bound: Bound): Exchange | Status {
   const told = toldOf(exchange)
   let current = exchange

@@ -1,8 +1,9 @@
 /**
- * Parameters of policies: objects that a binding names, or finds by their labels.
+ * Resolves a policy binding's paramRef, by name or label selector.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/generic/policy_dispatcher.go (CollectParams)
- * Left out: after the last policy with parameters of a built-in kind is gone, a real server finds none of that kind until it starts anew.
+ * Left out: the upstream bug where parameters of a built-in kind are not found until restart, once the last policy
+ * using that kind has been deleted.
  */
 import type { KubeObject } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
@@ -14,10 +15,9 @@ import { type Value, valueOfJson } from '../../../lang/cel/values.ts'
 import { kindsIn, storedName } from '../../resources.ts'
 import type { Told } from './told.ts'
 
-/** Why there are none that could be asked about. */
 export interface NoParameters {
   readonly problem: string
-  /** The policy itself is wrong, whatever binds it. */
+  /** The error is in the policy, not in the binding. */
   readonly isOfPolicy?: true
 }
 
@@ -44,7 +44,10 @@ function objectsMeant(told: Told, served: ServedKind, ref: ParamRef): readonly K
 
 const NONE = 'no params found for policy binding with `Deny` parameterNotFoundAction'
 
-/** The policy is asked once with each. Without a kind of parameters it is asked once, and without a reference with none. */
+/**
+ * The policy is evaluated once per returned value. Without a paramKind that is `undefined`, and without a paramRef it
+ * is null.
+ */
 export function parametersFor(
   told: Told,
   kind: ParamKind | undefined,

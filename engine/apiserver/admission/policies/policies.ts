@@ -1,6 +1,6 @@
 /**
- * Where users have a say in what is written: policies in expressions, and webhooks. First those that change something are asked, policies before
- * webhooks, and once more if somebody changed something after them; then those that only look.
+ * Dynamic admission control. Mutating policies run first, then mutating webhooks, then reinvocation if the object
+ * changed. Validating policies and webhooks run last.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/{reinvocation.go,plugin/policy,plugin/webhook}
  */
@@ -15,9 +15,9 @@ import { askedWebhook, webhooksIn } from './webhooks.ts'
 
 export { converting } from './conversion.ts'
 
-/** Somebody who may change the object. */
+/** A mutating policy or webhook. */
 interface Changer {
-  /** After any change, or after one that somebody made behind it. */
+  /** When to reinvoke: after any mutation ('always'), or only after a later mutator's ('behind'). */
   readonly isAskedAgain: 'always' | 'behind' | undefined
   readonly change: (exchange: Exchange) => Exchange | Status
 }
@@ -36,7 +36,7 @@ function changersFor(exchange: Exchange, at: AtServer): readonly Changer[] {
 
 interface Round {
   readonly exchange: Exchange
-  /** What each left behind. */
+  /** The object after each mutator. */
   readonly left: readonly unknown[]
 }
 
@@ -53,7 +53,7 @@ function round(begun: Exchange, changers: readonly Changer[]): Round | Status {
   return { exchange, left }
 }
 
-/** Changes the object; a Scale is not changed. `fillIn` does what the server itself adds to objects, which it does again when others have changed them. */
+/** The mutating phase; Scale objects are not mutated. `fillIn` reinvokes the built-in mutating plugins. */
 export function change(exchange: Exchange, fillIn: (exchange: Exchange) => Exchange | Status, at: AtServer) {
   if (hasOneRound(exchange)) return look(exchange, at)
   const changers = exchange.request.subresource === 'scale' ? [] : changersFor(exchange, at)
@@ -70,7 +70,7 @@ export function change(exchange: Exchange, fillIn: (exchange: Exchange) => Excha
   return isStatus(second) ? second : second.exchange
 }
 
-/** Looks at the object. */
+/** The validating phase. */
 export function look(exchange: Exchange, at: AtServer): Exchange | Status {
   const held = heldAgainstPolicies(exchange, toldOf(exchange))
   if (isStatus(held)) return held
@@ -84,7 +84,7 @@ export function look(exchange: Exchange, at: AtServer): Exchange | Status {
   return current
 }
 
-/** What is no object is not changed, and looked at in the same go: questions, bindings, what is deleted. */
+/** Requests without an object to store (deletes, connects, reviews, bindings) are only validated. */
 function hasOneRound(exchange: Exchange): boolean {
   const operation = operationOf(exchange)
   return operation === 'DELETE' || operation === 'CONNECT' || !exchange.object

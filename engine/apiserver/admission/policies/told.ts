@@ -1,5 +1,5 @@
 /**
- * What policies and webhooks are told of a request: who does what with which object, as it was and as it is to be.
+ * Admission attributes and the AdmissionRequest that policies and webhooks receive.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/{attributes.go,plugin/webhook/request/admissionreview.go}
  */
@@ -33,7 +33,7 @@ const STREAMS: Readonly<Record<string, string>> = {
 
 const FLAGS: readonly string[] = ['stdin', 'stdout', 'stderr', 'tty']
 
-/** Streams are asked for in the query of a URL, where everything is text. */
+/** Stream options arrive as query strings, so boolean flags are converted. */
 const streamOptions = (asked: Draft): Draft =>
   Object.fromEntries(
     Object.entries(asked).flatMap(([name, value]) => {
@@ -48,13 +48,13 @@ export function operationOf({ request, object, old }: Exchange): Operation {
   return old && object ? 'UPDATE' : 'CREATE'
 }
 
-/** What has no value yet is not told of. */
+/** Drops metadata fields that have no value yet. */
 function withoutBlanks(object: KubeObject): Draft {
   const metadata = Object.entries(object.metadata).filter(([, value]) => value !== '' && value !== undefined)
   return { ...object, metadata: Object.fromEntries(metadata) }
 }
 
-/** With all that people see, whoever writes. What has no uid yet has no names that follow from it. */
+/** Expands compact fields. Names derived from the uid are skipped while there is no uid. */
 const shown = ({ served }: Exchange, object: KubeObject): KubeObject =>
   withOwnersSpelledOut(served, object.metadata.uid ? spelledOut(object) : object)
 
@@ -64,13 +64,13 @@ function objectIn(exchange: Exchange, object: KubeObject | undefined): Draft | u
   return exchange.request.subresource === 'scale' ? scaleOf(whole, exchange.served) : withoutBlanks(whole)
 }
 
-/** An update is of the version that is stored, whatever it says. */
+/** An unconditional update takes the stored resourceVersion. */
 function versioned(object: KubeObject | undefined, old: KubeObject | undefined): KubeObject | undefined {
   if (!object || !old || object.metadata.resourceVersion) return object
   return { ...object, metadata: { ...object.metadata, resourceVersion: old.metadata.resourceVersion } }
 }
 
-/** Doors that take something else than the object are asked about that. */
+/** For subresources with their own body kind, the body is the admitted object. */
 function bodyIn({ request, body }: Exchange): Draft {
   const kind = STREAMS[request.subresource ?? '']
   if (kind) return { kind, apiVersion: 'v1', ...streamOptions((request.body ?? {}) as Draft) }
@@ -88,8 +88,6 @@ export function toldOf(exchange: Exchange): Told {
   const object = objectIn(exchange, versioned(exchange.object, exchange.old))
   return { exchange, operation, subresource, object, old: objectIn(exchange, exchange.old) }
 }
-
-// ---- in words ----
 
 const optionsOf = ({ dryRun, fieldManager, fieldValidation, ...rest }: Options): Draft => ({
   ...(dryRun && { dryRun: ['All'] }),
@@ -114,19 +112,19 @@ function kindOf(object: Kinded | undefined) {
 
 const resourceOf = ({ group, version, plural }: ServedKind) => ({ group, version, resource: plural })
 
-/** Whoever deletes a collection names nothing. */
+/** Empty for deletecollection. */
 export const nameIn = ({ exchange, object }: Told): string => {
   const { name } = (object?.metadata ?? {}) as { readonly name?: string }
   return name ?? exchange.request.name ?? ''
 }
 
-/** As refusals call the object: of a collection they do not know which. */
+/** The object's name in error messages. */
 export function calledName({ exchange, object }: Told): string {
   const { name, generateName } = (object?.metadata ?? {}) as { readonly name?: string; readonly generateName?: string }
   return exchange.request.name || name || generateName || 'Unknown'
 }
 
-/** The request in the version that whoever is asked wants to see. */
+/** Builds the AdmissionRequest in the matched version. */
 export function requestFor(told: Told, matched: ServedKind): Draft {
   const { exchange, operation, subresource, object, old } = told
   const { request, served } = exchange
@@ -154,7 +152,7 @@ export function requestFor(told: Told, matched: ServedKind): Draft {
 
 type Seen = Pick<Told, 'object' | 'old'>
 
-/** Only objects of the resource itself come in several versions. */
+/** Converts objects of the resource's own kind to the matched version. */
 export function inVersion(told: Told, matched: ServedKind): Seen {
   const { exchange, object, old } = told
   const { strategy } = exchange.resource

@@ -1,8 +1,8 @@
 /**
- * ValidatingAdmissionPolicy: what is written is held against expressions, and refused, or warned of, where one does not hold.
+ * ValidatingAdmissionPolicy: evaluates CEL validations and denies the request or adds warnings.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/{dispatcher,validator}.go
- * Left out: what would go into the audit log, which there is not.
+ * Left out: the Audit validation action and auditAnnotations.
  */
 import type { Expression } from '../../../api/expressions/policy.ts'
 import { failure, type Reason, type Status } from '../../../api/status.ts'
@@ -14,17 +14,16 @@ import { answerOf, conditionsHold, type Names } from './asked.ts'
 import { type Asking, askingsFor, type Bound, boundPolicies, isMisconfigured, isStrict, readingOf } from './bound.ts'
 import { calledName, type Told } from './told.ts'
 
-/** What a policy has against a request. */
 interface Objection extends Bound {
   readonly message: string
   readonly reason?: string
-  /** Which of them is wrong itself: then nothing is let through, whatever the binding says of actions. */
+  /** Set if the policy or binding is misconfigured. The request is then denied regardless of validationActions. */
   readonly wrong?: 'policy' | 'binding'
 }
 
 const MOST_LETTERS = 5 * 1024
 
-/** What an expression says, if it says it in one line. */
+/** Evaluates a messageExpression. Multi-line and overlong results are ignored. */
 function saidBy(expression: Expression, names: Names): string {
   const said = expression.program ? answerOf(expression, names) : undefined
   if (typeof said !== 'string' || said.includes('\n') || said.length > MOST_LETTERS) return ''

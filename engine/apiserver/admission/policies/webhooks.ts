@@ -1,9 +1,9 @@
 /**
- * Webhooks of admission: somebody else is asked about what is written, and may refuse or change it. Behind a Service a Pod of the world answers.
+ * Validating and mutating admission webhooks. Calls are served by simulated Pods.
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{generic,validating,mutating}
- * Left out: webhooks outside of the world, whose URL has a name, and say so when they are needed; which authority signed a certificate: one must be
- * named, no more; calls take no time, but who would think for longer than is waited for does not answer.
+ * Left out: webhooks outside the cluster (calls fail with an explanation); certificate chain verification (any caBundle
+ * is accepted); call latency, except that slow webhooks time out.
  */
 import type { Expression } from '../../../api/expressions/policy.ts'
 import { conditionsOf } from '../../../api/expressions/policy.ts'
@@ -40,24 +40,21 @@ const conditionsFor = remembered(({ matchConditions }: Webhook): readonly Expres
   conditionsOf(matchConditions, ''),
 )
 
-// ---- the call ----
-
 type Called = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>
 
-/** What somebody outside of the world is asked. */
+/** A call to a webhook configured by URL. */
 export interface WebhookQuestion {
   readonly url: string
   readonly timeoutSeconds: number
   readonly body: string
 }
 
-/** What came back, or why nothing did. */
 type Answer = ProxyAnswer | { readonly problem: string }
 
 const urlOf = ({ url, service }: WebhookClientConfig): string =>
   url ?? `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
 
-/** Nobody outside answers: addresses refuse, and names lead nowhere. Whoever has a server there is told why. */
+/** The dial error for a URL that nothing in the simulation serves. */
 function silence(url: string): string {
   const [, host = '', port = '443'] = /^https:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?/.exec(url) ?? []
   return /^[\d.]+$|^\[/.test(host)
@@ -87,14 +84,13 @@ function askService(
   return !answer || isStatus(answer) ? refused : answer
 }
 
-/** Who answers is heard only when somebody vouches for him, and when he is quick enough. */
+/** Fails the call if there is no caBundle or the response exceeds the timeout. */
 function heard(answer: Answer, { clientConfig, timeoutSeconds = 10 }: Called): Answer {
   if ('problem' in answer) return answer
   if (!clientConfig.caBundle) return { problem: UNTRUSTED }
   return (answer.after ?? 0) > seconds(timeoutSeconds) ? { problem: 'context deadline exceeded' } : answer
 }
 
-/** What somebody says who is asked, or why nobody does. */
 export function callOf(webhook: Called, body: string, store: Store, at: AtServer): Answer {
   const { clientConfig, timeoutSeconds = 10 } = webhook
   const url = `${urlOf(clientConfig)}?timeout=${timeoutSeconds}s`
@@ -106,8 +102,6 @@ export function callOf(webhook: Called, body: string, store: Store, at: AtServer
   return 'problem' in answer ? { problem: `Post "${url}": ${answer.problem}` } : answer
 }
 
-// ---- the answer ----
-
 interface Reviewed {
   readonly uid?: string
   readonly allowed?: boolean
@@ -117,7 +111,7 @@ interface Reviewed {
   readonly patchType?: string
 }
 
-/** A webhook that does not answer as it should. */
+/** A call error or invalid response, which is subject to failurePolicy. */
 interface Fault {
   readonly fault: string
 }
@@ -199,7 +193,7 @@ function ask({ webhook, told, version, mayPatch }: Asked, at: AtServer): Reviewe
   return wrong === undefined ? reviewed! : fault(`received invalid webhook response: ${wrong}`)
 }
 
-/** Whoever refuses says why, and under which code, if he likes. */
+/** A denial uses the webhook's message and status code, if it provides them. */
 function refusal({ name }: Webhook, { status = {} }: Reviewed): Status {
   const { message, reason, code } = status
   const said = message || reason
@@ -209,9 +203,7 @@ function refusal({ name }: Webhook, { status = {} }: Reviewed): Status {
   }
 }
 
-// ---- one webhook ----
-
-/** In which version a webhook wants to be asked; undefined when it does not; or a refusal. */
+/** The matched version, undefined if the webhook does not match, or an error from its match conditions. */
 function versionFor(webhook: Webhook, told: Told): ServedKind | Status | undefined {
   // Unlike a policy binding, a webhook without rules matches no request.
   const version = webhook.rules ? matchedVersion(webhook, told) : undefined
@@ -234,7 +226,7 @@ function patched(told: Told, { patch = '' }: Reviewed): Exchange | Status | Faul
 
 const isFault = (value: object): value is Fault => 'fault' in value
 
-/** What becomes of the request when it was asked about: as it was, changed, warned of, or refused. */
+/** Calls a webhook if it matches, and applies its patch, warnings or denial. */
 export function askedWebhook(exchange: Exchange, webhook: Webhook, mayPatch: boolean, at: AtServer): Exchange | Status {
   const told = toldOf(exchange)
   const version = versionFor(webhook, told)

@@ -1,9 +1,10 @@
 /**
- * Who stands between people's VolumeSnapshots and the drivers that take snapshots: for each it makes a VolumeSnapshotContent, which a driver
- * fills, and tells in the VolumeSnapshot what became of it. Claims that are being copied are held until they are.
+ * The snapshot controller creates a VolumeSnapshotContent for each VolumeSnapshot, and copies its status back. A
+ * finalizer protects the source claim until the snapshot is ready.
  *
  * Upstream: github.com/kubernetes-csi/external-snapshotter, pkg/common-controller
- * Left out: groups of snapshots; secrets for drivers; snapshots of other drivers than that of engine/controllers/csi/disk-driver.ts wait for ever.
+ * Left out: group snapshots and driver secrets. Snapshots for any driver other than the simulated disk driver never
+ * become ready.
  */
 import { equalJson } from '../../../api/equal.ts'
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf, type ResourceName } from '../../../api/object.ts'
@@ -43,9 +44,7 @@ const has = ({ metadata }: KubeObject, finalizer: string): boolean => metadata.f
 
 const isReady = ({ status }: Snapshot): boolean => status?.readyToUse === true
 
-// ---- troubles ----
-
-/** Each is told once, and then tried again in silence. */
+/** Reports each error once, then retries silently. */
 function fail(view: View, snapshot: Snapshot, reason: string, message: string, more: object = {}): readonly Command[] {
   if (snapshot.status?.error?.message === message) return [{ do: 'retry' }]
   const error = { message, time: timestamp(view.now) }
@@ -55,8 +54,6 @@ function fail(view: View, snapshot: Snapshot, reason: string, message: string, m
 
 const NOT_READY = { readyToUse: false }
 
-// ---- making ----
-
 interface Source {
   readonly claim: PersistentVolumeClaim
   readonly volume: PersistentVolume
@@ -65,7 +62,7 @@ interface Source {
 const claimOf = (view: View, { metadata, spec }: Snapshot): PersistentVolumeClaim | undefined =>
   view.get(CLAIMS, keyFor(metadata.namespace, spec.source.persistentVolumeClaimName ?? ''))
 
-/** The volume behind the claim that is to be copied, or why there is none. */
+/** The source claim and its volume, or an error message. */
 function sourceOf(view: View, snapshot: Snapshot): Source | string {
   const name = snapshot.spec.source.persistentVolumeClaimName ?? ''
   const claim = claimOf(view, snapshot)
@@ -77,7 +74,7 @@ function sourceOf(view: View, snapshot: Snapshot): Source | string {
   return volume ? { claim, volume } : 'claim in dataSource not bound or invalid'
 }
 
-/** Why no content can be made for it. */
+/** Returns an error message if the content cannot be created. */
 function hindrance(view: View, snapshot: Snapshot, source: Source | string): string | undefined {
   const { name } = snapshot.metadata
   if (!claimOf(view, snapshot))
@@ -122,9 +119,7 @@ function begin(view: View, snapshot: Snapshot, found: SnapshotClass): readonly C
   ]
 }
 
-// ---- classes ----
-
-/** The one for the driver of its volume that is the usual one. */
+/** The default VolumeSnapshotClass for the volume's driver. */
 function usualClass(view: View, snapshot: Snapshot): SnapshotClass | string {
   const source = sourceOf(view, snapshot)
   if (typeof source === 'string') return source
@@ -157,8 +152,6 @@ function withClass(view: View, snapshot: Snapshot): readonly Command[] {
   )
 }
 
-// ---- telling ----
-
 const NANOSECONDS_A_SECOND = 1e9
 
 function statusFor({ status }: Snapshot, { metadata, status: made }: SnapshotContent): NonNullable<Snapshot['status']> {
@@ -190,7 +183,7 @@ function tell(snapshot: Snapshot, content: SnapshotContent): readonly Command[] 
   ]
 }
 
-/** A snapshot that lay there before is given to the first that names it, if it is meant for it. */
+/** Binds a pre-provisioned content to the snapshot that it references. */
 function bind(view: View, snapshot: Snapshot): readonly Command[] {
   const content = contentOf(view, snapshot)
   if (!content) {
@@ -202,9 +195,7 @@ function bind(view: View, snapshot: Snapshot): readonly Command[] {
   return oneStep(update(CONTENTS, { ...content, spec: { ...content.spec, volumeSnapshotRef } } as SnapshotContent))
 }
 
-// ---- letting go ----
-
-/** A claim is free again when nothing is being copied from it any more. */
+/** Removes the claim's finalizer when no snapshot of it is in progress. */
 function freeClaim(view: View, { metadata, spec }: Snapshot): readonly Command[] {
   const name = spec.source.persistentVolumeClaimName
   const claim = name && view.get<PersistentVolumeClaim>(CLAIMS, keyFor(metadata.namespace, name))
@@ -235,8 +226,6 @@ function letGo(view: View, snapshot: Snapshot): readonly Command[] {
   const left = goesToo ? freed : withoutFinalizer(freed, BOUND)
   return left.metadata.finalizers?.length === snapshot.metadata.finalizers?.length ? [] : [update(SNAPSHOTS, left)]
 }
-
-// ---- all of it ----
 
 function settleSnapshot(view: View, key: Key): readonly Command[] {
   const snapshot = view.get<Snapshot>(SNAPSHOTS, key)
@@ -271,7 +260,7 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   return key.slice(0, space) === CONTENTS ? settleContent(view, name, memory) : settleSnapshot(view, name)
 }
 
-/** A content tells on its snapshot, and a class on all that may want it. */
+/** A content enqueues its snapshot. A class enqueues all snapshots. */
 function keysOf({ resource, key, before, after }: Change, view: View): readonly Key[] {
   if (resource === SNAPSHOTS) return [`${SNAPSHOTS} ${key}`]
   if (resource === SNAPSHOT_CLASSES) return view.list<Snapshot>(SNAPSHOTS).map((one) => `${SNAPSHOTS} ${keyOf(one)}`)
@@ -280,7 +269,7 @@ function keysOf({ resource, key, before, after }: Change, view: View): readonly 
   return [`${CONTENTS} ${key}`, `${SNAPSHOTS} ${namespace}/${name}`]
 }
 
-/** Those of a claim that was not bound yet. */
+/** A claim enqueues its snapshots that are not ready. */
 const keysOfClaim = ({ after }: Change, view: View): readonly Key[] =>
   after
     ? view

@@ -46,7 +46,7 @@ export interface SnapshotContent extends KubeObject {
   }
   readonly status?: {
     readonly snapshotHandle?: string
-    /** Nanoseconds, as Unix counts. */
+    /** Unix time in nanoseconds. */
     readonly creationTime?: number
     readonly readyToUse?: boolean
     readonly restoreSize?: number
@@ -54,7 +54,7 @@ export interface SnapshotContent extends KubeObject {
   }
 }
 
-/** What was made for a snapshot is called after it. */
+/** The name of a dynamically provisioned content. */
 const contentNameFor = ({ metadata }: Snapshot): string => `snapcontent-${metadata.uid}`
 
 export const contentNameOf = (snapshot: Snapshot): string =>
@@ -62,7 +62,7 @@ export const contentNameOf = (snapshot: Snapshot): string =>
   snapshot.status?.boundVolumeSnapshotContentName ??
   contentNameFor(snapshot)
 
-/** Both have to point at one another. */
+/** Returns the content only if it references the snapshot in turn. */
 export function contentOf(view: View, snapshot: Snapshot): SnapshotContent | undefined {
   const found = view.get<SnapshotContent>(CONTENTS, contentNameOf(snapshot))
   const { namespace, name, uid } = found?.spec.volumeSnapshotRef ?? {}

@@ -1,8 +1,8 @@
 /**
- * A claim may begin as a copy: of a snapshot, or of another claim's volume. Its provisioner looks first whether there is anything to copy.
+ * Resolves a claim's `dataSource`, a snapshot or another claim, to the handle that the provisioner copies.
  *
  * Upstream: github.com/kubernetes-csi/external-provisioner, pkg/controller/controller.go (getVolumeContentSource)
- * Left out: sources in other namespaces; that a block device may not become a file system.
+ * Left out: cross-namespace data sources, and preventing volume mode conversion.
  */
 import { keyFor } from '../../../api/object.ts'
 import { amountOf } from '../../../api/quantity-units.ts'
@@ -11,7 +11,7 @@ import type { View } from '../../../client/controller.ts'
 import { CLAIMS, VOLUMES } from '../provisioning.ts'
 import { CONTENTS, SNAPSHOTS, type Snapshot, type SnapshotContent } from './objects.ts'
 
-/** What the driver calls that of which the new disk is a copy. */
+/** The driver's handle of the source snapshot or volume. */
 export interface Original {
   readonly handle: string
 }
@@ -53,7 +53,7 @@ function handleOfClaim(view: View, claim: PersistentVolumeClaim, name: string): 
   return { handle: volume.spec.csi.volumeHandle }
 }
 
-/** Undefined for a claim that begins empty, a text where nothing can be copied. */
+/** Returns undefined if there is no data source, or an error message if it is unusable. */
 export function originalOf(
   view: View,
   claim: PersistentVolumeClaim,

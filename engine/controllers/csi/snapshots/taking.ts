@@ -1,10 +1,10 @@
 /**
- * The program beside a driver that has it take snapshots and throw them away: what is to be copied stands in a VolumeSnapshotContent, and what
- * came of it is written there.
+ * The csi-snapshotter sidecar creates and deletes the driver's snapshot for each VolumeSnapshotContent, and writes the
+ * result to its status.
  *
  * Upstream: github.com/kubernetes-csi/external-snapshotter, pkg/sidecar-controller
- * Left out: that it speaks for itself: here the snapshot controller does; the mark on a content while its snapshot is being taken; drivers
- * that take longer to be ready than to copy.
+ * Left out: a separate identity (it runs as the snapshot controller), the `volumesnapshot-being-created` annotation,
+ * and snapshots that become ready after they are cut.
  */
 import { isDeleting } from '../../../api/object.ts'
 import { amountOf } from '../../../api/quantity-units.ts'
@@ -18,7 +18,7 @@ import { copyDisk, eraseDisk } from '../disks.ts'
 import { isRunning, LOOK_LATER, VOLUMES } from '../provisioning.ts'
 import { CONTENTS, type SnapshotContent } from './objects.ts'
 
-/** The snapshot behind it is to go, if the policy says so. */
+/** Marks a content whose VolumeSnapshot is being deleted. */
 export const BEING_DELETED = 'snapshot.storage.kubernetes.io/volumesnapshot-being-deleted'
 
 export const HELD_CONTENT = 'snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection'
@@ -42,7 +42,7 @@ function take(view: View, content: SnapshotContent, memory: unknown): readonly C
   return inTwo(view, memory, 'copied', [copyDisk(NAME, volumeHandle, snapshotHandle)], [tell(content, status)])
 }
 
-/** Who keeps a snapshot has thrown away only what stands for it. */
+/** With deletion policy Retain, only the API object is removed. */
 function throwAway(content: SnapshotContent): readonly Command[] {
   if (content.metadata.annotations?.[BEING_DELETED] === undefined && content.spec.volumeSnapshotRef.uid) return []
   const handle = content.spec.deletionPolicy === 'Delete' ? content.status?.snapshotHandle : undefined

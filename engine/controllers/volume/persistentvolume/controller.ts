@@ -1,9 +1,9 @@
 /**
- * Brings claims and volumes together. Each names the other, so that neither can be given away twice: first the volume says whose it is, then the
- * claim what it has.
+ * The PersistentVolume controller binds claims to volumes. The binding is bidirectional: it sets the volume's
+ * `claimRef` first, and then the claim's `volumeName`.
  *
  * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go
- * Left out: volumes that move from one storage driver to another.
+ * Left out: CSI migration.
  */
 import { type Key, keyFor, keyOf } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../../api/types.generated.ts'
@@ -32,9 +32,7 @@ const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class'
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 const SIZE_BEFORE = 'volume.alpha.kubernetes.io/pre-resize-capacity'
 
-// ---- volumes ----
-
-/** Of its claim nothing is known, or that it has another volume. */
+/** The volume's claim is bound to a different volume. */
 function giveUp(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
   const { persistentVolumeReclaimPolicy: policy } = volume.spec ?? {}
   const wasMade = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined
@@ -67,15 +65,13 @@ function settleVolume(view: View, volume: PersistentVolume, memory: unknown): re
   ]
 }
 
-// ---- claims ----
-
 function withVolume(claim: PersistentVolumeClaim, { metadata }: PersistentVolume): PersistentVolumeClaim {
   if (claim.spec?.volumeName) return annotated(claim, [COMPLETED])
   const named = { ...claim, spec: { ...claim.spec, volumeName: metadata.name } } as PersistentVolumeClaim
   return annotated(named, [COMPLETED, BOUND_BY_CONTROLLER])
 }
 
-/** The next of the four steps that is not done yet. */
+/** Performs the next of the four writes: volume spec, volume status, claim spec, claim status. */
 function bind(volume: PersistentVolume, claim: PersistentVolumeClaim): readonly Command[] {
   const ours = claimedBy(volume, claim)
   if (ours !== volume) return oneStep(update(VOLUMES, ours))
@@ -127,7 +123,7 @@ function bindNamed(view: View, claim: PersistentVolumeClaim, name: string): read
   return [record(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${name}": ${why}`)]
 }
 
-/** Somebody else makes the volume: its name on the claim asks for it. */
+/** Annotates the claim with the name of the external provisioner. */
 function askProvisioner(claim: PersistentVolumeClaim, provisioner: string): readonly Command[] {
   const asking = annotated(claim, PROVISIONER, provisioner)
   if (asking !== claim) return oneStep(update(CLAIMS, asking))
@@ -151,7 +147,7 @@ function provision(view: View, claim: PersistentVolumeClaim, className: string):
 const defaultClass = (view: View): StorageClass | undefined =>
   view.list<StorageClass>(CLASSES).findLast(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true')
 
-/** A claim that was made before there was a default class gets it now. */
+/** A claim without a class is assigned the default StorageClass retroactively. */
 function withoutVolume(view: View, claim: PersistentVolumeClaim): readonly Command[] {
   const { storageClassName } = claim.spec ?? {}
   if (storageClassName) return provision(view, claim, storageClassName)
@@ -164,7 +160,7 @@ function withoutVolume(view: View, claim: PersistentVolumeClaim): readonly Comma
   return [record(claim, 'Normal', 'FailedBinding', told)]
 }
 
-/** The volume shall be near the first Pod that uses the claim: who is waited for. */
+/** Records which consumer a WaitForFirstConsumer claim is waiting for. */
 function waitForPod(view: View, claim: PersistentVolumeClaim): readonly Command[] {
   const waiting = view
     .by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)
@@ -194,9 +190,7 @@ function settleClaim(view: View, claim: PersistentVolumeClaim): readonly Command
   return isWaiting ? [...plan, { do: 'lookAgain', after: untilResync(view) }] : plan
 }
 
-// ---- both ----
-
-/** A volume that is kept for a claim, and does not have it yet, does not call it. */
+/** A pre-bound volume without a claim uid does not enqueue the claim. */
 function keysOfVolume(volume: PersistentVolume): readonly Key[] {
   const { claimRef } = volume.spec ?? {}
   const own = keyOfVolume(volume.metadata.name)

@@ -1,8 +1,8 @@
 /**
- * What becomes of a volume when its claim is gone: it is kept, or deleted, or emptied by a Pod that is made for this and then free again.
+ * Applies a released volume's reclaim policy: Retain, Delete, or Recycle with a recycler Pod.
  *
  * Upstream: pkg/controller/volume/persistentvolume/pv_controller.go (reclaimVolume), pkg/volume/util/recyclerclient
- * Left out: deleting what was on the control plane's own disk.
+ * Left out: removing a deleted hostPath volume's files from the control plane's disk.
  */
 import { type Draft, isDeleting, type Key, keyFor, keyOf } from '../../../api/object.ts'
 import type { PersistentVolume, Pod } from '../../../api/types.generated.ts'
@@ -15,7 +15,7 @@ import { create, record, remove, update } from '../../ask.ts'
 import { oneStep } from '../../steps.ts'
 import { fail, tellPhase, untilResync, VOLUMES } from './steps.ts'
 
-/** It is nobody's any more; whoever made it for a claim wants it to be kept for that claim. */
+/** Clears the binding. A volume that a user pre-bound keeps its `claimRef`, without the uid. */
 export function unbound(volume: PersistentVolume): PersistentVolume {
   const { claimRef, ...spec } = volume.spec ?? {}
   if (volume.metadata.annotations?.[BOUND_BY_CONTROLLER] !== undefined)
@@ -24,12 +24,10 @@ export function unbound(volume: PersistentVolume): PersistentVolume {
   return { ...volume, spec: { ...spec, claimRef: kept } } as PersistentVolume
 }
 
-// ---- deleting ----
-
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
 const DELETABLE = /^\/tmp\/.+/
 
-/** Whoever made it will delete it. */
+/** Whether an external provisioner is responsible for deleting the volume. */
 const isOthers = ({ metadata, spec }: PersistentVolume): boolean =>
   spec?.csi !== undefined || !(metadata.annotations?.[PROVISIONED_BY] ?? 'kubernetes.io/').startsWith('kubernetes.io/')
 
@@ -43,12 +41,10 @@ function deleted(volume: PersistentVolume): readonly Command[] {
     : fail(volume, 'VolumeFailedDelete', `host_path deleter only supports /tmp/.+ but received provided ${path}`)
 }
 
-// ---- recycling ----
-
 const NAMESPACE = 'default'
 const SCRUB = 'test -e /scrub && find /scrub -mindepth 1 -delete && test -z "$(ls -A /scrub)" || exit 1'
 
-/** Half a minute for each gibibyte, and no less than this. */
+/** The recycler's timeout: 30 seconds per GiB, with a minimum. */
 function secondsFor({ spec }: PersistentVolume): number {
   const gibibytes = Math.floor(valueOfQuantity(quantityOf(spec?.capacity?.storage ?? '0')) / 2 ** 30)
   return Math.max(spec?.nfs ? 300 : 60, 30 * gibibytes)
@@ -78,7 +74,7 @@ function recycler(volume: PersistentVolume): Draft {
   }
 }
 
-/** How soon it is looked whether the Pod has done its work. */
+/** The poll interval for the recycler Pod. */
 const LOOKING: Millis = seconds(0.5)
 
 type Told = Command & { readonly do: 'record' }
@@ -89,14 +85,14 @@ interface PodEvent {
   readonly message: string
 }
 
-/** The volume tells what happens to the Pod, and what has happened to one of the same name. */
+/** Forwards the Events of the recycler Pod, and of earlier Pods with its name, to the volume. */
 const retold = (view: View, volume: PersistentVolume, pod: Pod): readonly Told[] =>
   view
     .list<never>('events', NAMESPACE)
     .filter(({ involvedObject: about }: PodEvent) => about.kind === 'Pod' && about.name === pod.metadata.name)
     .map(({ type, message }: PodEvent) => record(volume, type, 'RecyclerPod', `Recycler pod: ${message}`) as Told)
 
-/** Events that were retold, or when it is tried again. */
+/** The Event messages already forwarded, or the time of the next retry. */
 type Memory = readonly string[] | Millis | undefined
 
 const remember = (value: Memory): Command => ({ do: 'remember', value })
@@ -135,7 +131,7 @@ function recycled(view: View, volume: PersistentVolume, memory: Memory): readonl
     : [create('pods', NAMESPACE, recycler(volume)), { do: 'lookAgain', after: LOOKING }]
 }
 
-/** The claim is gone: what becomes of the volume was said before. */
+/** Marks the volume Released, and then applies its reclaim policy. */
 export function reclaim(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
   const { phase } = volume.status ?? {}
   if (phase !== 'Released' && phase !== 'Failed') return tellPhase(volume, 'Released')

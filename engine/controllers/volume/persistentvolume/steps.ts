@@ -1,5 +1,5 @@
 /**
- * How the binder goes on: one write after another, each to what came of the one before, and everything again from time to time.
+ * Shared parts of the PersistentVolume controller: the resync period, phase updates and queue keys.
  *
  * Upstream: pkg/controller/volume/persistentvolume/pv_controller_base.go
  */
@@ -15,7 +15,7 @@ export const CLAIMS = 'persistentvolumeclaims'
 
 const PERIOD = seconds(15)
 
-/** All that waits is looked at again at the same time: that is when a claim finds a volume that came after it. */
+/** The time until the next periodic resync, at which a pending claim finds a volume that was created after it. */
 export const untilResync = ({ now, draw }: View): Millis =>
   PERIOD - ((now + PERIOD - Math.floor(draw('resync') * PERIOD)) % PERIOD)
 
@@ -28,13 +28,11 @@ export function tellPhase(volume: PersistentVolume, phase: VolumePhase, message?
   return oneStep(updateStatus(VOLUMES, { ...volume, status } as PersistentVolume))
 }
 
-/** Said once, with the phase. */
+/** Sets the Failed phase, and records the Event only on that transition. */
 export function fail(volume: PersistentVolume, reason: string, why: string): readonly Command[] {
   const told = tellPhase(volume, 'Failed', why)
   return told.length > 0 ? [...told, record(volume, 'Warning', reason, why)] : []
 }
-
-// ---- keys ----
 
 const OF_VOLUME = 'volume '
 
@@ -42,7 +40,7 @@ export const keyOfVolume = (name: string): Key => `${OF_VOLUME}${name}`
 
 type Settle<T> = (view: View, object: T, memory: unknown) => readonly Command[]
 
-/** Looks after claims under their own keys, and after volumes under theirs. */
+/** Builds a reconcile function that dispatches on claim and volume keys. */
 export const looking =
   (settleClaim: Settle<PersistentVolumeClaim>, settleVolume: Settle<PersistentVolume>) =>
   (view: View, key: Key, memory: unknown): readonly Command[] => {

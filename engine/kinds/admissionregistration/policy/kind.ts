@@ -1,5 +1,5 @@
 /**
- * Policies of admission in expressions: what is refused, and what is changed.
+ * The ValidatingAdmissionPolicy and MutatingAdmissionPolicy kinds.
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}admissionpolicy
  */

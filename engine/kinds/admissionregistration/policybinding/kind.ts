@@ -1,5 +1,5 @@
 /**
- * Where a policy of admission holds, and with which parameters.
+ * The admission policy binding kinds, which set a policy's scope and parameters.
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}admissionpolicybinding
  */

@@ -1,5 +1,5 @@
 /**
- * Webhooks of admission: who else is asked about what is written.
+ * The ValidatingWebhookConfiguration and MutatingWebhookConfiguration kinds.
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}webhookconfiguration
  */

@@ -1,5 +1,6 @@
 /**
- * Versions and schemas as the server holds them inside: a refusal that quotes one prints it so, with all that nobody said.
+ * Converts CRD versions and schemas to upstream's internal Go types, zero values included, because validation errors
+ * quote them in that form.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/{types,types_jsonschema}.go
  */
@@ -38,7 +39,7 @@ const schemaOrNames = (value: unknown): unknown => ({
   Property: Array.isArray(value) ? value : null,
 })
 
-/** A field: its name outside, its name inside, what it is when nobody said it, and how it is printed otherwise. */
+/** A field's JSON name, Go name, zero value and converter. */
 type Field = readonly [name: string, inside: string, zero?: unknown, print?: Print]
 
 const RULE: readonly Field[] = [
@@ -119,13 +120,13 @@ export function printedSchema(schema: JSONSchemaProps): object {
   return printedBy(SCHEMA)(schema as Props)
 }
 
-/** What stands at the root beside a status of its own, which is looked at by itself. */
+/** The fields allowed at the schema root when the status subresource is enabled. */
 const AT_ROOT =
   'Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations'
 
 export const ONLY_AT_ROOT = `only [${AT_ROOT}] fields are allowed at the root of the schema if the status subresource is enabled`
 
-/** Whether a schema says more at its root than can be said of a status, too; the type is looked at on the way. */
+/** Finds a root `type` or field that the status subresource does not allow. */
 export function saysTooMuch(schema: JSONSchemaProps): 'type' | 'field' | undefined {
   const printed = printedSchema(schema) as Props
   for (const [, inside, zero = null] of SCHEMA) {

@@ -1,7 +1,8 @@
 /**
- * A CustomResourceDefinition describes a kind that is not built in, and with that makes it: `engine/api/custom`.
+ * The CustomResourceDefinition kind. `engine/api/custom` serves the resources that it defines.
  *
- * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions/v1/defaults.go}
+ * Upstream:
+ * staging/src/k8s.io/apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions/v1/defaults.go}
  */
 import { filling, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
@@ -24,7 +25,7 @@ const names = filling<CustomResourceDefinitionNames>({
   listKind: ({ kind }) => (kind ? `${kind}List` : undefined),
 })
 
-/** In this version of the API unknown fields are never kept by default, and saying so is no news. */
+/** `preserveUnknownFields: false` is the default in v1, so it is dropped. */
 const withoutOldWord = (spec: CustomResourceDefinitionSpec): CustomResourceDefinitionSpec =>
   spec.preserveUnknownFields === false ? withField(spec, 'preserveUnknownFields', undefined) : spec
 
@@ -40,7 +41,7 @@ const conversion = filling<CustomResourceConversion>(
 
 const spec = filling<CustomResourceDefinitionSpec>({ conversion: { strategy: 'None' } }, { names, conversion })
 
-/** Nothing is accepted yet, but what was stored is remembered from the start. */
+/** A new CRD has no accepted names yet, and its storage version in `storedVersions`. */
 const installing = (definition: CustomResourceDefinition): CustomResourceDefinition => ({
   ...definition,
   status: {
@@ -53,7 +54,7 @@ const installing = (definition: CustomResourceDefinition): CustomResourceDefinit
   },
 })
 
-/** A version that is stored from now on joins those that were. */
+/** Adds a new storage version to `status.storedVersions`. */
 function withStored(definition: CustomResourceDefinition): CustomResourceDefinition {
   const { spec, status } = definition
   const storage = spec?.versions?.find((version) => version.storage)?.name
@@ -64,7 +65,7 @@ function withStored(definition: CustomResourceDefinition): CustomResourceDefinit
 
 const FINALIZER = 'customresourcecleanup.apiextensions.k8s.io'
 
-/** Its objects go before it does. */
+/** Adds the finalizer that deletes all custom resources before the CRD. */
 function ending(definition: CustomResourceDefinition, now: Millis): CustomResourceDefinition {
   const { metadata, status } = definition
   const { finalizers = [] } = metadata

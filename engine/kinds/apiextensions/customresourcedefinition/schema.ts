@@ -1,5 +1,5 @@
 /**
- * What the schema of a custom resource may say: no word that nobody could check, and lists, maps and rules that fit what they are about.
+ * Validation of a CRD's OpenAPI schema: supported keywords, list and map types, defaults and CEL rules.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go (OpenAPISchema)
  */
@@ -19,14 +19,12 @@ function mustBe(type: string, schema: JSONSchemaProps, path: string, detail: str
   return [schema.type ? invalid(`${path}.type`, schema.type, detail) : required(`${path}.type`, detail)]
 }
 
-// ---- words ----
-
-/** Where a schema stands, as far as defaults depend on it. */
+/** The position of a schema, which determines whether it may have a default. */
 interface Standing {
   readonly isRoot: boolean
-  /** Inside of what every resource has. */
+  /** Inside `apiVersion`, `kind` or `metadata`. */
   readonly inMetadata: boolean
-  /** Why there may be no default. */
+  /** The reason why a default is forbidden. */
   readonly noDefault?: string
 }
 
@@ -67,8 +65,6 @@ function fieldProblems(schema: JSONSchemaProps, path: string): readonly Problem[
   ]
 }
 
-// ---- maps and lists ----
-
 function mapType(schema: JSONSchemaProps, path: string): readonly Problem[] {
   const type = schema['x-kubernetes-map-type']
   if (type === undefined) return FINE
@@ -80,7 +76,7 @@ function mapType(schema: JSONSchemaProps, path: string): readonly Problem[] {
 
 const OF_SET = 'must be atomic as item of a list with x-kubernetes-list-type=set'
 
-/** Whoever tells items apart by what they are cannot change a part of one. */
+/** Set items are identified by their whole value, so they must be atomic. */
 function setItems({ items }: JSONSchemaProps, path: string): readonly Problem[] {
   if (!isSchema(items)) return FINE
   const { 'x-kubernetes-list-type': list, 'x-kubernetes-map-type': map } = items
@@ -132,7 +128,7 @@ function mapItems(schema: JSONSchemaProps, path: string): readonly Problem[] {
 
 const IS_KEY = 'this property is in x-kubernetes-list-map-keys, so it'
 
-/** What tells items apart must be there in each. */
+/** The identity of set and map items must always be present and not null. */
 function identity(schema: JSONSchemaProps, path: string): readonly Problem[] {
   const { items, 'x-kubernetes-list-type': type = '' } = schema
   if (!isSchema(items) || (type !== 'set' && type !== 'map')) return FINE
@@ -171,13 +167,11 @@ function listType(schema: JSONSchemaProps, path: string): readonly Problem[] {
   ]
 }
 
-// ---- rules ----
-
 const REASONS = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
 
 const BROKEN = /[\n\r]/
 
-/** Of several things that are wrong with a message the first. */
+/** Reports only the first error in a rule's text or message. */
 function ruleMessage({ rule: text, message = '' }: ValidationRule, path: string): readonly Problem[] {
   const at = `${path}.message`
   if (!text?.trim()) return [required(`${path}.rule`, 'rule is not specified')]
@@ -188,7 +182,7 @@ function ruleMessage({ rule: text, message = '' }: ValidationRule, path: string)
     : FINE
 }
 
-/** The field of which a rule speaks when it is broken. */
+/** Validates a rule's `fieldPath`. */
 function ruleField({ fieldPath = '' }: ValidationRule, path: string, schema: JSONSchemaProps): readonly Problem[] {
   if (fieldPath === '') return FINE
   return [
@@ -209,11 +203,9 @@ function rule(one: ValidationRule, path: string, schema: JSONSchemaProps): reado
   ]
 }
 
-// ---- all together ----
-
 const META_FIELDS = ['properties[apiVersion]', 'properties[kind]', 'properties[metadata]']
 
-/** How a schema stands that is reached by a way from another. */
+/** The position of the child schema at `step`. */
 function standingOf(standing: Standing, schema: JSONSchemaProps, way: string): Standing {
   const isMeta = (standing.isRoot || schema['x-kubernetes-embedded-resource']) && META_FIELDS.includes(way)
   const name = way.slice('properties['.length, -1)
@@ -244,7 +236,7 @@ function words(schema: JSONSchemaProps, path: string, standing: Standing): reado
   ]
 }
 
-/** Rules are only read when all that they speak of can be. */
+/** CEL rules are compiled only if the schema has no other errors. */
 export const schemaProblems: Check<JSONSchemaProps> = (schema, path) => {
   const unsupported = unsupportedIn(schema)
   const structural = unsupported === undefined ? structuralProblems(schema, path) : FINE

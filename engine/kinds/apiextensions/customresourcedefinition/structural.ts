@@ -1,5 +1,6 @@
 /**
- * What makes a schema structural: every value has a type outside of all alternatives, so that unknown fields can be told apart.
+ * Validates that a schema is structural: every value has a type outside `allOf`, `anyOf`, `oneOf` and `not`, so unknown
+ * fields can be pruned.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{validation,complete,convert}.go
  */
@@ -12,7 +13,7 @@ import { compileRe2 } from '../../../lang/regexp/re2.ts'
 export const isSchema = (value: unknown): value is JSONSchemaProps =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** All schemas right below one, with the way to each. */
+/** The direct subschemas, each with its path step. */
 export function below(schema: JSONSchemaProps): readonly (readonly [way: string, schema: JSONSchemaProps])[] {
   const { properties = {}, additionalProperties, items, not } = schema
   return [
@@ -41,7 +42,7 @@ const UNSUPPORTED = {
   definitions: 'definitions',
 } as const
 
-/** Why a schema cannot be looked at as a structure at all. */
+/** The reason why a schema cannot be converted to a structural one. */
 export function unsupportedIn(schema: JSONSchemaProps): string | undefined {
   const field = (Object.keys(UNSUPPORTED) as (keyof typeof UNSUPPORTED)[]).find((name) => isFilled(schema[name]))
   if (field) return `OpenAPIV3Schema '${UNSUPPORTED[field]}' is not supported`
@@ -54,8 +55,6 @@ export function unsupportedIn(schema: JSONSchemaProps): string | undefined {
   }
   return undefined
 }
-
-// ---- outside of alternatives ----
 
 type Level = 'root' | 'field' | 'item'
 
@@ -85,7 +84,7 @@ function typeProblems(schema: JSONSchemaProps, path: string, level: Level): read
 
 const METADATA = 'must not specify anything other than name and generateName, but metadata is implicitly specified'
 
-/** Of metadata only names may be restricted. */
+/** In root metadata, only `name` and `generateName` may be constrained. */
 function metadataProblems(schema: JSONSchemaProps, path: string, level: Level): readonly Problem[] {
   const { properties = {}, type, default: _default, ...others } = schema
   const isOfNames = Object.keys(properties).every((name) => name === 'name' || name === 'generateName')
@@ -95,7 +94,7 @@ function metadataProblems(schema: JSONSchemaProps, path: string, level: Level): 
   ]
 }
 
-/** A resource at the root or inside another says what every resource says. */
+/** Validates `apiVersion`, `kind` and `metadata` of a root or embedded resource. */
 function resourceProblems(schema: JSONSchemaProps, path: string, level: Level): readonly Problem[] {
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true
   const { properties = {}, additionalProperties } = schema
@@ -138,9 +137,7 @@ function structure(schema: JSONSchemaProps, path: string, level: Level): readonl
   ]
 }
 
-// ---- inside of alternatives ----
-
-/** What only restricts a value. The pair of types that is an int or a string may stand in two places. */
+/** Checks value validations. The int-or-string pair is allowed in `anyOf` and in `allOf[0].anyOf`. */
 function restrictions(
   schema: JSONSchemaProps,
   path: string,
@@ -163,7 +160,7 @@ function restrictions(
   ]
 }
 
-/** What belongs outside, and how it must be inside. */
+/** The keywords that are forbidden inside value validations, with the value that the error message requires. */
 const OUTSIDE: Readonly<Partial<Record<keyof JSONSchemaProps, 'empty' | 'undefined' | 'false'>>> = {
   type: 'empty',
   additionalProperties: 'undefined',
@@ -180,7 +177,7 @@ const OUTSIDE: Readonly<Partial<Record<keyof JSONSchemaProps, 'empty' | 'undefin
   'x-kubernetes-validations': 'empty',
 }
 
-/** No more fields than there are is what everybody means. */
+/** `additionalProperties: false` counts as unset. */
 const isSaid = (schema: JSONSchemaProps, name: keyof JSONSchemaProps): boolean =>
   name === 'default'
     ? schema.default !== undefined
@@ -200,7 +197,7 @@ function nested(schema: JSONSchemaProps, path: string, mayBePair = false): reado
   ]
 }
 
-/** Whatever is restricted must be there outside of the alternatives, too. */
+/** Every field that a value validation mentions must also be declared outside it. */
 function completeness(
   inside: JSONSchemaProps,
   outside: JSONSchemaProps | undefined,
@@ -233,7 +230,7 @@ function alternatives(
 
 const lineOf = ({ field, message }: Problem): string => `${field}: ${message}`
 
-/** By the alphabet, as upstream goes through them in no order. */
+/** Sorted, because upstream's order is random. */
 export const structuralProblems = (schema: JSONSchemaProps, path: string): readonly Problem[] =>
   [...structure(schema, path, 'root'), ...alternatives(schema, schema, path, path)].sort((one, other) =>
     lineOf(one) < lineOf(other) ? -1 : lineOf(one) > lineOf(other) ? 1 : 0,

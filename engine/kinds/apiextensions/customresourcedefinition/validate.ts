@@ -1,9 +1,9 @@
 /**
- * What a CustomResourceDefinition may say. What all its versions have in common is refused where an older version of the API had
- * it: at the top.
+ * Validation of CustomResourceDefinitions. Errors in fields that all versions share are reported at the top level of
+ * the spec, where upstream's internal type keeps them.
  *
- * Left out: whether the paths of columns and of scale lead to fields of the schema.
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
+ * Left out: checking that printer column and scale paths exist in the schema.
  */
 
 import { hasCondition } from '../../../api/custom/conditions.ts'
@@ -98,7 +98,7 @@ const scale = all<CustomResourceSubresourceScale>(
 
 type Version = CustomResourceDefinitionVersion
 
-/** Each part of a version, and where it is refused. */
+/** A per-version field, with its error paths when it is shared and when it is not. */
 interface Part {
   readonly field: keyof Version
   readonly shared: string
@@ -150,7 +150,7 @@ const PARTS: readonly Part[] = [
 const NO_SCHEMA = 'may only be set when `version.schema.openAPIV3Schema` is not included'
 const NO_SHARED_SCHEMA = 'may only be set when validations.schema is included'
 
-/** Fields that select are looked up in a schema that stands beside them: with all versions, or with the one. */
+/** Selectable fields need a schema at the same level: shared or per version. */
 const checked = (part: Part, one: Version, path: string, beside: readonly Part[], said: string): readonly Problem[] =>
   part.field === 'selectableFields' && one.selectableFields?.length && !beside.some(({ field }) => field === 'schema')
     ? [invalid(path, '', said)]
@@ -163,7 +163,7 @@ const DEPRECATED_ONLY = 'can only be set for deprecated versions'
 
 const LONGEST_WARNING = 256
 
-/** It goes out in a header. */
+/** The warning is sent in an HTTP header, so it must be short and printable. */
 function warningProblems({ deprecated, deprecationWarning: text }: Version, path: string): readonly Problem[] {
   if (text === undefined) return FINE
   if (!deprecated) return [invalid(path, text, DEPRECATED_ONLY)]
@@ -182,7 +182,7 @@ const version = (value: Version, path: string, own: readonly Part[]): readonly P
   ...own.flatMap((part) => checked(part, value, `${path}.${part.own}`, own, NO_SCHEMA)),
 ]
 
-/** Inside, what all versions have in common is elsewhere. */
+/** Converts versions to their internal form, which omits the shared fields. */
 function printed(versions: readonly Version[], shared: readonly Part[]): readonly object[] {
   const common = shared.map(({ field }) => field)
   return versions.map((one) => {
@@ -235,7 +235,7 @@ const NO_PRUNING =
 const hasDefaults = (schema: JSONSchemaProps): boolean =>
   schema.default !== undefined || below(schema).some(([, inner]) => hasDefaults(inner))
 
-/** Who keeps what nobody knows of cannot fill in what is missing, nor convert. */
+/** `preserveUnknownFields` rules out defaults and conversion. */
 function keepingProblems(
   { versions, conversion: how, preserveUnknownFields }: CustomResourceDefinitionSpec,
   path: string,
@@ -281,7 +281,7 @@ const spec: Check<CustomResourceDefinitionSpec> = (value, path) => {
 
 const NAMED = 'must be spec.names.plural+"."+spec.group'
 
-/** A generated name cannot be right either. */
+/** The name must be `<plural>.<group>`, which also rules out `generateName`. */
 function named({ metadata, spec }: CustomResourceDefinition): readonly Problem[] {
   const wanted = `${spec?.names?.plural ?? ''}.${spec?.group ?? ''}`
   return (['generateName', 'name'] as const).flatMap((field) => {
@@ -294,12 +294,12 @@ const migrationNeeded = (name: string): string =>
   `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage ` +
   `migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`
 
-/** What may still be stored in a version can only be read as long as that version is there. */
+/** A version cannot be removed while objects may still be stored in it. */
 function stored({ spec, status }: CustomResourceDefinition): readonly Problem[] {
   const path = 'status.storedVersions'
   const versions = itemsOf(status?.storedVersions)
   const known = itemsOf(spec?.versions).map(({ name }) => name)
-  // Each is looked for once: the second of a name finds nothing.
+  // Upstream consumes each stored version once, so a duplicate name counts as missing.
   const unstored = itemsOf(spec?.versions).filter(
     ({ name, storage: isStored }, index) => isStored && (!versions.includes(name) || known.indexOf(name) < index),
   )
@@ -321,7 +321,7 @@ const BY_WHOM = 'with either a URL or a reason starting with "unapproved"'
 
 const approval = ({ metadata: { annotations } }: CustomResourceDefinition): string => annotations?.[APPROVED] ?? ''
 
-/** Groups of the project itself are given away by the project. */
+/** Groups under k8s.io and kubernetes.io require the approval annotation. */
 function approved(definition: CustomResourceDefinition): readonly Problem[] {
   if (!/(^|\.)(k8s|kubernetes)\.io$/.test(definition.spec?.group ?? '')) return FINE
   const said = approval(definition)
@@ -349,7 +349,7 @@ const GROUP: readonly (readonly [field: string, Read])[] = [
   ['spec.names.plural', ({ names }) => names?.plural],
 ]
 
-/** Clients rely on these once there is an API. */
+/** Immutable once the CRD is Established. */
 const ESTABLISHED: typeof GROUP = [
   ['spec.scope', ({ scope }) => scope],
   ['spec.names.kind', ({ names }) => names?.kind],

@@ -1,5 +1,5 @@
 /**
- * What the author of a definition should know although it is accepted: words of a schema that mean nothing.
+ * API warnings for CustomResourceDefinitions: unrecognized formats and sets of non-scalar items.
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition/strategy.go
  */
@@ -7,7 +7,7 @@ import { isKnownFormat } from '../../../api/custom/formats.ts'
 import { isJsonMap, itemSchema, type Schema } from '../../../api/custom/inside.ts'
 import type { CustomResourceDefinition } from '../../../api/types.generated.ts'
 
-/** A schema and all that are in it, wherever they stand. */
+/** A schema and all its descendants. */
 function schemasIn(value: unknown): readonly Schema[] {
   if (Array.isArray(value)) return value.flatMap(schemasIn)
   return isJsonMap(value) ? [value, ...Object.values(value).flatMap(schemasIn)] : []
@@ -23,7 +23,6 @@ const formats = (schemas: readonly Schema[]): readonly string[] =>
 
 const COMPOUND: readonly unknown[] = ['object', 'array']
 
-/** Sets of what has parts. */
 const sets = (schemas: readonly Schema[]): readonly string[] =>
   schemas
     .filter((schema) => schema['x-kubernetes-list-type'] === 'set' && COMPOUND.includes(itemSchema(schema)?.type))
@@ -37,7 +36,7 @@ function allFor(definition: CustomResourceDefinition): readonly string[] {
   return [...formats(schemas), ...[...new Set(sets(schemas))].sort()]
 }
 
-/** Who changes a definition is told only what is new. */
+/** An update reports only new warnings. */
 export function definitionWarnings(
   definition: CustomResourceDefinition,
   old: CustomResourceDefinition | undefined,

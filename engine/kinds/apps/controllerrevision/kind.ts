@@ -1,5 +1,5 @@
 /**
- * A ControllerRevision keeps one version of what a StatefulSet or DaemonSet once wanted, so that it can go back to it.
+ * The ControllerRevision kind: an immutable snapshot of a StatefulSet's or DaemonSet's template, used for rollbacks.
  *
  * Upstream: pkg/registry/apps/controllerrevision, pkg/apis/apps/validation/validation.go
  */

@@ -1,5 +1,5 @@
 /**
- * A DaemonSet keeps one Pod on every Node that it chooses.
+ * The DaemonSet kind: defaults, registry strategy and table columns. A DaemonSet runs one Pod on every eligible Node.
  *
  * Upstream: pkg/registry/apps/daemonset, pkg/apis/apps/v1/defaults.go
  */
@@ -29,7 +29,7 @@ const rolling = { maxUnavailable: 1, maxSurge: 0 }
 
 const rolled = filling<DaemonSetUpdateStrategy>({ rollingUpdate: rolling }, { rollingUpdate: filling(rolling) })
 
-/** Where nothing rolls, what is not said is nothing. */
+/** With OnDelete, unset rolling update fields are zero. */
 const notRolled = filling<DaemonSetUpdateStrategy>({}, { rollingUpdate: filling({ maxUnavailable: 0, maxSurge: 0 }) })
 
 const strategy: Fill<DaemonSetUpdateStrategy> = (said) => {
@@ -42,7 +42,7 @@ const spec = filling<DaemonSetSpec>(
   { template: defaultPodTemplate, updateStrategy: strategy },
 )
 
-/** An older way to count templates, which a few still read. */
+/** The deprecated template generation, which the controller still reads. */
 const GENERATION = 'deprecated.daemonset.template.generation'
 
 const generationOf = (set: DaemonSet): number => Number(set.metadata.annotations?.[GENERATION] ?? 0)

@@ -1,5 +1,5 @@
 /**
- * What a DaemonSet may say. A Node has one of its Pods, so while it is exchanged there may be one less or one more, not both.
+ * Validation of DaemonSets. A rolling update uses exactly one of `maxUnavailable` and `maxSurge`.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDaemonSet)
  */
@@ -19,7 +19,7 @@ import { labelSelector } from '../../../api/validate/selectors.ts'
 import { type Share, shareOrCount, upToHundredPercent } from '../../../api/validate/shares.ts'
 import { emptySelector, templateOf } from '../validate-workload.ts'
 
-/** What cannot be read counts as none. */
+/** An unparsable value counts as zero. */
 const isSome = (share: Share): boolean =>
   typeof share === 'number' ? share !== 0 : /^\d+%?$/.test(share) && Number.parseInt(share, 10) !== 0
 

@@ -1,6 +1,6 @@
 /**
- * A Deployment says which template should run, how often, and how to get from the old one to the new. It makes ReplicaSets, one for
- * each template it ever had, and moves Pods from one to the other.
+ * The Deployment kind: defaults and registry strategy. A Deployment has one ReplicaSet per Pod template revision and
+ * rolls Pods from the old ones to the new one.
  *
  * Upstream: pkg/registry/apps/deployment, pkg/apis/apps/{v1/defaults.go,validation}
  */
@@ -25,7 +25,7 @@ const strategy = filling<DeploymentStrategy>({
 
 const rollingStrategy = filling<DeploymentStrategy>({}, { rollingUpdate: filling(rolling) })
 
-/** Only what is rolled has shares to fill in. */
+/** `maxSurge` and `maxUnavailable` are defaulted only for RollingUpdate. */
 const fillStrategy: Fill<DeploymentStrategy> = (said) => {
   const filled = strategy(said)
   return filled.type === 'RollingUpdate' ? rollingStrategy(filled) : filled
@@ -38,7 +38,7 @@ const spec = once(
   ),
 )
 
-/** Through the door of its status nobody changes its labels either. */
+/** An update of the status subresource cannot change labels either. */
 function doors(object: Deployment, old: Deployment, subresource: string): Deployment {
   const kept = twoDoors(object, old, subresource)
   if (subresource !== 'status') return kept

@@ -1,5 +1,5 @@
 /**
- * What a Deployment may say, and what of it may never change.
+ * Validation of Deployments.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDeployment)
  */
@@ -18,7 +18,7 @@ import { forbidden, invalid, notSupported } from '../../../api/validate/problems
 import { isZeroShare, shareOrCount, upToHundredPercent } from '../../../api/validate/shares.ts'
 import { workloadSelector, workloadTemplate } from '../validate-workload.ts'
 
-/** With no room above and none below, a rolling update could never move. */
+/** A rolling update could not progress with both `maxSurge` and `maxUnavailable` at 0. */
 const room: Check<RollingUpdateDeployment> = ({ maxUnavailable = 0, maxSurge = 0 }, path) =>
   isZeroShare(maxUnavailable) && isZeroShare(maxSurge)
     ? [invalid(`${path}.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0')]
@@ -89,7 +89,7 @@ const status = all<DeploymentStatus>(
   notMoreThan('availableReplicas', 'readyReplicas', 'cannot be greater than readyReplicas'),
 )
 
-/** The count of collisions only ever goes up. */
+/** `collisionCount` cannot decrease. */
 const collisions: (object: Deployment, old: Deployment) => readonly Problem[] = (object, old) => {
   const count = object.status?.collisionCount
   const before = old.status?.collisionCount

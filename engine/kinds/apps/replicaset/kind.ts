@@ -1,6 +1,6 @@
 /**
- * A ReplicaSet keeps a number of equal Pods alive: whatever takes one away, another comes. It knows its Pods by its selector and
- * owns them by reference.
+ * The ReplicaSet kind: defaults and registry strategy. A ReplicaSet maintains a number of identical Pods, which it
+ * selects by label and owns through ownerReferences.
  *
  * Upstream: pkg/registry/apps/replicaset, pkg/apis/apps/{v1/defaults.go,validation}
  */

@@ -1,5 +1,5 @@
 /**
- * What a ReplicaSet may say.
+ * Validation of ReplicaSets.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateReplicaSet)
  */

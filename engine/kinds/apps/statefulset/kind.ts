@@ -1,5 +1,6 @@
 /**
- * A StatefulSet keeps Pods that have names of their own, come and go in order, and each have their own volumes.
+ * The StatefulSet kind: defaults, registry strategy and table columns. Its Pods have stable names, an ordered lifecycle
+ * and their own PersistentVolumeClaims.
  *
  * Upstream: pkg/registry/apps/statefulset, pkg/apis/apps/v1/defaults.go
  */
@@ -23,7 +24,7 @@ import { validateStatefulSet, validateStatefulSetUpdate } from './validate.ts'
 
 const partition = filling<StatefulSetUpdateStrategy>({}, { rollingUpdate: filling({ partition: 0 }) })
 
-/** Only who says no type at all is given a partition. */
+/** `rollingUpdate` is created only if `type` is unset. */
 const strategy: Fill<StatefulSetUpdateStrategy> = (said) => {
   const filled = said.type ? said : { rollingUpdate: {}, ...said, type: 'RollingUpdate' as const }
   return filled.type === 'RollingUpdate' ? partition(filled) : filled
@@ -31,7 +32,7 @@ const strategy: Fill<StatefulSetUpdateStrategy> = (said) => {
 
 const retention = { whenDeleted: 'Retain', whenScaled: 'Retain' }
 
-/** Templates of claims are whole claims, down to their status. */
+/** Claim templates are defaulted like complete PVCs, including their status. */
 const claimTemplate: Fill<PersistentVolumeClaim> = (claim) => ({
   ...filling<PersistentVolumeClaim>({}, { spec: defaultClaimSpec })(claim),
   apiVersion: 'v1',
@@ -55,7 +56,7 @@ const spec = filling<StatefulSetSpec>(
   },
 )
 
-/** How many may be away at once is a feature that is off. */
+/** Drops `maxUnavailable`, because the MaxUnavailableStatefulSet feature gate is off. */
 const oneByOne: Fill<StatefulSetUpdateStrategy> = filling<StatefulSetUpdateStrategy>(
   {},
   { rollingUpdate: (rolling) => withField(rolling, 'maxUnavailable', undefined) },

@@ -1,5 +1,6 @@
 /**
- * What a StatefulSet may say. Its name and that of its Service become host names; its claims are volumes of its template.
+ * Validation of StatefulSets. The set's name and `serviceName` become host names, and its claim templates count as
+ * volumes of the Pod template.
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateStatefulSet)
  */
@@ -46,7 +47,7 @@ const fate = oneOf('Retain', 'Delete')
 
 const retention = all<StatefulSetPersistentVolumeClaimRetentionPolicy>(at('whenDeleted', fate), at('whenScaled', fate))
 
-/** The template as Pods will see it: each claim is a volume of its own name, and hides one that has it already. */
+/** The template as Pods will see it: each claim template becomes a volume and replaces any volume of the same name. */
 function withClaims({ template = {}, volumeClaimTemplates: claims = [] }: StatefulSetSpec): PodTemplateSpec {
   if (claims.length === 0 || !template.spec) return template
   const names = [...new Set(claims.map(({ metadata }) => metadata?.name ?? ''))]
@@ -78,7 +79,7 @@ const claims = each<NonNullable<StatefulSetSpec['volumeClaimTemplates']>[number]
   claimSpec(claim.spec ?? {}, `${path}.spec`),
 )
 
-/** What never changes is looked at once. */
+/** Immutable fields are validated only on create. */
 const whole = all<StatefulSetSpec>(
   policies,
   at('volumeClaimTemplates', claims),

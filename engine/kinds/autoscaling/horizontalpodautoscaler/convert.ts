@@ -1,6 +1,6 @@
 /**
- * An autoscaler in its first version, which knows of nothing but the processor: the rest is kept in annotations, so that nobody loses
- * it by writing in the older version.
+ * Converts HorizontalPodAutoscalers between autoscaling/v1 and v2. v1 has only a CPU target, so the other fields
+ * round-trip through annotations.
  *
  * Upstream: pkg/apis/autoscaling/v1/conversion.go
  */
@@ -24,7 +24,6 @@ const CONDITIONS = `${PREFIX}conditions`
 type Old = AutoscalingV1HorizontalPodAutoscaler
 type Fields = Readonly<Record<string, unknown>>
 
-/** Without what is undefined. */
 const said = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 
@@ -37,8 +36,8 @@ type Amounts = Partial<MetricTarget>
 type Which = 'target' | 'current'
 
 /**
- * The annotations write metrics as they once were: names and amounts side by side. What was measured and is not known is nothing, what is
- * wanted and was not said is left out.
+ * Converts a metric to the flat v1 form that the annotations use. Unknown current values become 0, and unset targets
+ * are omitted.
  */
 const toOld =
   (which: Which) =>
@@ -93,7 +92,7 @@ const targetOf = (old: Fields): Fields =>
     value: old.targetValue,
   })
 
-/** The source of a metric as it is now. */
+/** Converts a v1 metric source to v2. */
 function sourceFrom(name: string, old: Fields): Fields {
   const target = targetOf(old)
   if (name === 'resource' || name === 'containerResource')
@@ -126,7 +125,7 @@ const fromOld =
 const isProcessor = ({ resource }: MetricSpec): boolean =>
   resource?.name === 'cpu' && resource.target.averageUtilization !== undefined
 
-/** `ScaleUp` → `scaleUp`, and nothing that nobody set. */
+/** Converts internal field names to JSON names (`ScaleUp` → `scaleUp`) and drops nulls. */
 function asWritten(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(asWritten)
   if (typeof value !== 'object' || value === null) return value
@@ -134,7 +133,7 @@ function asWritten(value: unknown): unknown {
   return Object.fromEntries(fields.map(([name, inner]) => [name[0]!.toLowerCase() + name.slice(1), asWritten(inner)]))
 }
 
-/** What an annotation holds; nothing if it cannot be read. */
+/** Returns undefined for invalid JSON. */
 function parsed(text: string | undefined): unknown {
   try {
     return text === undefined ? undefined : JSON.parse(text)
@@ -146,7 +145,7 @@ function parsed(text: string | undefined): unknown {
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** A list of anything else says nothing. */
+/** Anything but a list of objects is ignored. */
 function listIn(text: string | undefined): readonly Fields[] {
   const list = parsed(text)
   return Array.isArray(list) && list.every(isFields) ? list : []

@@ -1,5 +1,5 @@
 /**
- * What an autoscaler does when nobody said more than how many Pods there may be: it looks at the processor, and doubles at most.
+ * Defaults for HorizontalPodAutoscalers: a target of 80% CPU utilization, and the scale-up and scale-down policies.
  *
  * Upstream: pkg/apis/autoscaling/v2/defaults.go
  */

@@ -1,5 +1,6 @@
 /**
- * A HorizontalPodAutoscaler keeps as many Pods as the load asks for.
+ * The HorizontalPodAutoscaler kind, served as autoscaling/v1 and v2. It scales a workload's replicas according to
+ * metrics.
  *
  * Upstream: pkg/registry/autoscaling/horizontalpodautoscaler
  */
@@ -17,11 +18,11 @@ const FIRST = 'autoscaling/v1'
 
 const isFirst = ({ apiVersion }: Pick<KubeObject, 'apiVersion'>): boolean => apiVersion === FIRST
 
-/** In the version in which it is stored, whatever it came in. */
+/** Converts to v2, the storage version. */
 const current = (scaler: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
   isFirst(scaler) ? fromFirstVersion(scaler as unknown as AutoscalingV1HorizontalPodAutoscaler) : scaler
 
-/** Back in the version in which it came. */
+/** Converts back to the version of the request. */
 const asCame = (scaler: HorizontalPodAutoscaler, came: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
   isFirst(came) ? (toFirstVersion(scaler) as unknown as HorizontalPodAutoscaler) : scaler
 

@@ -1,5 +1,5 @@
 /**
- * What an autoscaler looks at, as a cell of a table: `cpu: 45%/60%`, what there is before what there should be.
+ * Formats the TARGETS column of `kubectl get hpa` as current/target: `cpu: 45%/60%`.
  *
  * Upstream: pkg/printers/internalversion/printers.go (formatHPAMetrics)
  */
@@ -10,7 +10,7 @@ type Source = 'resource' | 'containerResource' | 'pods' | 'object' | 'external'
 
 const SOURCES: readonly Source[] = ['resource', 'containerResource', 'pods', 'object', 'external']
 
-/** Shares of many Pods are marked where totals are usual. */
+/** Object and external metrics are usually totals, so their averages are marked `(avg)`. */
 const marksAverage = (source: Source): boolean => source === 'object' || source === 'external'
 
 function metricText(metric: MetricSpec, status: MetricStatus | undefined): string {

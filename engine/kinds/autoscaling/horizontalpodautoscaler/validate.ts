@@ -1,5 +1,5 @@
 /**
- * What an autoscaler may say: whom it scales, between which numbers, by which metrics and how fast.
+ * Validation of HorizontalPodAutoscalers: scale target, replica bounds, metrics and behavior.
  *
  * Upstream: pkg/apis/autoscaling/validation/validation.go
  */
@@ -39,7 +39,7 @@ import { dnsLabel } from '../../../api/validate/formats.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { containerResourceName } from '../../../api/validate/resource-names.ts'
 
-/** Everything but a ReplicationController is in a group. */
+/** Every scale target except a ReplicationController needs an API group. */
 const groupVersion: Check<CrossVersionObjectReference> = ({ apiVersion = '', kind }, path) => {
   const field = `${path}.apiVersion`
   if (apiVersion.split('/').length > 2)
@@ -73,7 +73,7 @@ const target: Check<Partial<MetricTarget>> = (value, path) => {
 
 const NOTHING: Partial<MetricTarget> = {}
 
-/** Exactly one of a raw value and a share. */
+/** Requires exactly one of `averageValue` and `averageUtilization`. */
 function rawOrShare({ averageValue, averageUtilization }: Partial<MetricTarget>, path: string): readonly Problem[] {
   if (averageValue === undefined && averageUtilization === undefined)
     return [required(`${path}.averageUtilization`, 'must set either a target raw value or a target utilization')]
@@ -98,7 +98,7 @@ const containerResource = all<ContainerResourceMetricSource>(
   usage,
 )
 
-/** Nobody looks at the selector before it is asked with. */
+/** The metric's selector is not validated. */
 const identifier: Check<MetricIdentifier> = need('name', like(pathSegment), 'must specify a metric name')
 
 interface Measured {
@@ -140,7 +140,7 @@ const external: Check<ExternalMetricSource> = (value, path) => {
   return [...totalOutside(value, path), ...(both ? [forbidden(`${path}.target.value`, said)] : FINE)]
 }
 
-/** Type of a metric, and the field that describes it. */
+/** The source field of each metric type. */
 const SOURCES = {
   Object: { field: 'object', check: object },
   External: { field: 'external', check: external },
@@ -219,7 +219,7 @@ const bounds: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas: least, maxRep
 
 const NO_PODS = 'must specify at least one Object or External metric to support scaling to zero replicas'
 
-/** Without Pods there is nothing left to measure but what is outside. */
+/** Scaling to zero needs a metric that does not come from Pods. */
 const fromZero: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas, metrics }, path) =>
   minReplicas === 0 && !itemsOf(metrics).some(({ type }) => type === 'Object' || type === 'External')
     ? [forbidden(`${path}.metrics`, NO_PODS)]

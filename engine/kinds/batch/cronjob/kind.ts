@@ -1,5 +1,5 @@
 /**
- * A CronJob makes a Job whenever its schedule says so.
+ * The CronJob kind: defaults, registry strategy and table columns. A CronJob creates Jobs on a schedule.
  *
  * Upstream: pkg/registry/batch/cronjob/strategy.go, pkg/apis/batch/v1/defaults.go
  */

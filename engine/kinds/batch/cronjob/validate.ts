@@ -1,5 +1,5 @@
 /**
- * What a CronJob may say: a schedule that can be read, and a Job that could run.
+ * Validation of CronJobs: schedule, time zone and Job template.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateCronJobCreate)
  */
@@ -19,7 +19,7 @@ const schedule: Check<string> = (text, path) => {
   return text.includes('TZ') ? [invalid(path, text, said)] : FINE
 }
 
-/** Upstream takes names of files, so capitals count. */
+/** Upstream loads zones by file name, so they are case-sensitive. */
 const AREAS =
   'Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Brazil|Canada|Chile|Europe|Indian|Mexico|Pacific|US'
 const ZONE = new RegExp(
@@ -33,7 +33,7 @@ const timeZone: Check<string> = (zone, path) => {
   return ZONE.test(zone) && loadTimeZone(zone) ? FINE : [invalid(path, zone, `unknown time zone ${zone}`)]
 }
 
-/** Each of its Jobs has a selector of its own. */
+/** The template cannot have a selector, because each Job gets a generated one. */
 const unselected: Check<JobSpec> = ({ selector, manualSelector }, path) => [
   ...(selector
     ? [invalid(`${path}.selector`, asWritten('meta.v1.LabelSelector', selector), '`selector` will be auto-generated')]
@@ -54,7 +54,7 @@ const spec = all<CronJobSpec>(
   at('failedJobsHistoryLimit', notNegative),
 )
 
-/** Its Jobs' names are eleven letters longer. */
+/** The controller appends 11 characters to form Job names. */
 const LONGEST_NAME = 52
 
 const NO_SPEC = {} as CronJobSpec

@@ -13,7 +13,7 @@ const holds: Fill<Condition> = (condition) => (condition.status ? condition : { 
 
 const rule = filling<PodFailurePolicyRule>({}, { onPodConditions: every(holds) })
 
-/** What a template of a Job is given; a Job itself has more. */
+/** The defaults that also apply to a CronJob's Job template. */
 export const defaultJobTemplate = filling<JobSpec>(
   {},
   { template: defaultPodTemplate, podFailurePolicy: filling({}, { rules: every(rule) }) },
@@ -34,7 +34,7 @@ const spec = inTurn<JobSpec>(
   defaultJobTemplate,
 )
 
-/** A Job without labels has those of its template: when it comes, and again when it is read from the store. */
+/** A Job without labels gets those of its Pod template, on write and again on read. */
 export const withTemplateLabels = (job: Job): Job => {
   const own = job.spec?.template.metadata?.labels
   return own && !job.metadata.labels ? withField(job, 'metadata', { ...job.metadata, labels: own }) : job

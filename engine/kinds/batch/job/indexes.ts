@@ -1,6 +1,6 @@
 /**
- * Sets of completion indexes, as the status of an Indexed Job writes them: `0-3,5`. Kept as intervals, so that ten thousand finished indexes cost as
- * much as one.
+ * Sets of completion indexes, in the format of an Indexed Job's status: `0-3,5`. They are stored as intervals, so long
+ * runs are cheap.
  *
  * Upstream: pkg/controller/job/indexed_job_utils.go
  */
@@ -8,14 +8,14 @@ import type { Pod } from '../../../api/types.generated.ts'
 
 type Interval = readonly [first: number, last: number]
 
-/** In order, and with gaps between them. */
+/** Sorted, non-adjacent intervals. */
 export type Indexes = readonly Interval[]
 
 export const INDEX = 'batch.kubernetes.io/job-completion-index'
 
 const WHOLE = /^\d+$/
 
-/** The index of a Pod; undefined when it has none that counts. */
+/** A Pod's completion index; undefined if it is missing or out of range. */
 export function indexOf({ metadata }: Pod, completions: number): number | undefined {
   const text = metadata.annotations?.[INDEX] ?? ''
   const index = Number(text)
@@ -32,7 +32,7 @@ function joined(intervals: Iterable<Interval>): Indexes {
   return result
 }
 
-/** What lies beyond the completions is cut off. */
+/** Drops indexes at or above `completions`. */
 export function readIndexes(text: string | undefined, completions: number): Indexes {
   if (!text) return []
   const intervals = text.split(',').map((part): Interval => {
@@ -60,7 +60,7 @@ export const countIndexes = (indexes: Indexes): number =>
 export const hasIndex = (indexes: Indexes, index: number): boolean =>
   indexes.some(([first, last]) => first <= index && index <= last)
 
-/** How many indexes both have. */
+/** The size of the intersection. */
 export const countCommon = (some: Indexes, others: Indexes): number =>
   some.reduce(
     (count, [first, last]) =>
@@ -68,7 +68,7 @@ export const countCommon = (some: Indexes, others: Indexes): number =>
     0,
   )
 
-/** The least index that both have. */
+/** The lowest index in the intersection. */
 export function firstCommon(some: Indexes, others: Indexes): number | undefined {
   let at = 0
   for (const [first, last] of some) {
@@ -78,7 +78,7 @@ export function firstCommon(some: Indexes, others: Indexes): number | undefined 
   return undefined
 }
 
-/** The least `count` indexes that are not in the set. */
+/** The lowest `count` indexes that are not in the set. */
 export function freeIndexes(taken: Indexes, count: number, completions: number): readonly number[] {
   const free: number[] = []
   let candidate = 0

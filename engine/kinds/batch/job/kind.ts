@@ -1,5 +1,5 @@
 /**
- * A Job runs Pods until enough of them have done what they should.
+ * The Job kind and its registry strategy. A Job runs Pods until a number of them succeed.
  *
  * Upstream: pkg/registry/batch/job/strategy.go
  */
@@ -16,8 +16,8 @@ import { validateJob, validateJobUpdate } from './validate.ts'
 const UID = 'batch.kubernetes.io/controller-uid'
 
 /**
- * Its Pods know it by its uid, under names of two ages; a Job that has the labels of its template has these too. What was written there
- * already stays, and is refused where it is another's.
+ * Generates the selector and the legacy and prefixed `controller-uid` and `job-name` labels. A Job that shares its
+ * template's labels gets them too. Existing values are kept, and validation rejects wrong ones.
  */
 function withOwnLabels(job: Job): Job {
   const { spec, metadata } = job

@@ -1,5 +1,5 @@
 /**
- * A row of `kubectl get jobs`: how it stands, how much is done, and how long that took.
+ * The table columns of `kubectl get jobs`.
  *
  * Upstream: pkg/printers/internalversion/printers.go (printJob)
  */

@@ -1,5 +1,5 @@
 /**
- * When a Job counts as failed, and when as done: rules about exit codes, conditions and indexes.
+ * Validation of a Job's `podFailurePolicy` and `successPolicy`.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (validatePodFailurePolicy, validateSuccessPolicy)
  */
@@ -22,7 +22,6 @@ const MOST_CODES = 255
 const MOST_CONDITIONS = 20
 const MOST_INDEX_BYTES = 64 * 1024
 
-/** A choice that must be made. */
 const chosen =
   (...supported: readonly string[]): Check<string> =>
   (value, path) => {
@@ -107,7 +106,7 @@ function indexIn(text: string, completions: number): number | string {
   return Number(text) >= completions ? `too large index: ${goQuote(text)}` : Number(text)
 }
 
-/** How many indexes `1,3-5` are, or why it cannot be read. */
+/** Counts the indexes in a string such as `1,3-5`, or returns a parse error. */
 export function countIndexes(text: string, completions: number): number | string {
   let last = -1
   let count = 0

@@ -1,6 +1,6 @@
 /**
- * What the status of a Job may say. Other programs than the cluster's own may run Jobs, so a Job that is done stays done, and its counts and
- * conditions agree with each other. What was wrong before and has not changed is left alone.
+ * Validation of Job status updates. External controllers can manage Jobs, so the API server enforces that a finished
+ * Job stays finished and that counts and conditions agree. Unchanged invalid values are tolerated.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJobStatusUpdate), pkg/registry/batch/job/strategy.go
  */
@@ -32,7 +32,7 @@ const counts = all<JobStatus>(
   at('uncountedTerminatedPods', uncounted),
 )
 
-/** What a status comes to. */
+/** The status with its conditions as flags. */
 function standingOf({ status = {} }: Job) {
   const holds = (type: string): boolean =>
     itemsOf(status.conditions).some((condition) => condition.type === type && condition.status === 'True')
@@ -74,7 +74,7 @@ function overlapping({ completedIndexes, failedIndexes }: Standing, { spec }: Jo
 
 type Rule = (now: Standing, job: Job) => Problem | false
 
-/** Each looks only when something has changed that it is about; without such names it always looks. */
+/** A rule runs only if one of its listed fields changed. A rule without fields always runs. */
 const RULES: readonly (readonly [rule: Rule, ...about: readonly (keyof Standing)[]])[] = [
   [
     (now) => cannotSet(now.isComplete && now.hasFailed, 'Complete=True and Failed=true conditions'),
@@ -216,7 +216,7 @@ const decreased = (name: 'failed' | 'succeeded', now: Standing, before: Standing
   (now[name] ?? 0) < (before[name] ?? 0) &&
   invalid(`status.${name}`, now[name] ?? 0, `cannot decrease the ${name} counter`)
 
-/** As many at once as in all: such a Job may be made smaller. */
+/** An elastic Indexed Job, whose completions equal its parallelism, can be scaled down. */
 const mayShrink = (job: Job): boolean => isIndexed(job) && job.spec?.completions === job.spec?.parallelism
 
 const isResuming = ({ status }: Job, old: Job): boolean => {
@@ -237,7 +237,7 @@ const movedTimes = (now: Standing, before: Standing, job: Job, old: Job): readon
     invalid('status.startTime', now.startTime, 'field is immutable for unsuspended job once set'),
 ]
 
-/** What was once so and may not be otherwise. */
+/** Rejects changes that undo a terminal condition, a counter or a timestamp. */
 const takenBack = (now: Standing, before: Standing, job: Job, old: Job): readonly (Problem | false)[] => [
   ...Object.entries(FINAL).map(([name, type]) => {
     const isLost = before[name as keyof typeof FINAL] && !now[name as keyof typeof FINAL]

@@ -1,5 +1,5 @@
 /**
- * What a Job may say. Its Pods end, its selector is its own, and most of it stays as it was when the first Pod began.
+ * Validation of Jobs: restart policy, generated selector, completion mode and immutable fields.
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJob)
  */
@@ -38,7 +38,7 @@ const failedIndexes: Check<JobSpec> = ({ maxFailedIndexes, backoffLimitPerIndex 
 
 const upTo = (most: number): string => `must be less than or equal to ${most}`
 
-/** So many indexes, each with failures of its own, must not fail or run all at once. */
+/** With `backoffLimitPerIndex` and very high completions, `parallelism` and `maxFailedIndexes` have lower limits. */
 const counted: Check<JobSpec> = ({ completions = 0, parallelism = 0, maxFailedIndexes: failed, ...spec }, path) => {
   if (completions <= MOST_AT_ONCE || spec.backoffLimitPerIndex === undefined) return FINE
   const when = `when completions are above ${MOST_AT_ONCE} and used with backoff limit per index`
@@ -99,7 +99,7 @@ const replacement: Check<JobSpec> = ({ podReplacementPolicy: said, podFailurePol
 
 const ENDING = ['OnFailure', 'Never']
 
-/** Pods that are always restarted never end. */
+/** Pods with `restartPolicy: Always` would never complete. */
 const restart: Check<JobSpec> = ({ template, podFailurePolicy: policy }, path) => {
   const field = `${path}.template.spec.restartPolicy`
   const said = template?.spec?.restartPolicy ?? ''
@@ -140,13 +140,13 @@ const UID = 'controller-uid'
 const NAME = 'job-name'
 const PREFIX = 'batch.kubernetes.io/'
 
-/** A Job that was there before may lack the newer labels. */
+/** An older Job may lack the prefixed labels. */
 function hasNewLabels({ spec }: Job): boolean {
   const labels = spec?.template.metadata?.labels ?? {}
   return PREFIX + UID in labels && PREFIX + NAME in labels
 }
 
-/** A Job that chooses its Pods by itself does so by labels that nobody else has. */
+/** Without `manualSelector`, the selector and labels must be the generated ones. */
 function ownSelector({ metadata, spec }: Job, old?: Job): readonly Problem[] {
   if (!spec?.selector || spec.manualSelector) return FINE
   const own = { [UID]: metadata.uid ?? '', [NAME]: metadata.name ?? '' }
@@ -165,7 +165,7 @@ function ownSelector({ metadata, spec }: Job, old?: Job): readonly Problem[] {
   return [...wrong, invalid('spec.selector', shown, '`selector` not auto-generated')]
 }
 
-/** The last of indexed Pods has the longest host name. */
+/** The Pod with the highest index has the longest host name. */
 function hostNames({ metadata: { name = '' }, spec }: Job): readonly Problem[] {
   if (!spec || !isIndexed(spec) || !spec.completions || spec.completions < 0) return FINE
   const longest = `${name}-${spec.completions - 1}`
@@ -184,7 +184,7 @@ export const validateJob = (job: Job): readonly Problem[] => [
   ...hostNames(job),
 ]
 
-/** How many an indexed Job completes may change, as long as all of them run at once. */
+/** An Indexed Job's `completions` can change if it stays equal to `parallelism`. */
 function completions(spec: JobSpec, old: JobSpec): readonly Problem[] {
   const field = 'spec.completions'
   if (!isIndexed(spec)) return unchanged(field, spec.completions, old.completions)
@@ -197,13 +197,13 @@ function completions(spec: JobSpec, old: JobSpec): readonly Problem[] {
 const isSuspended = ({ status }: Job): boolean =>
   itemsOf(status?.conditions).some((condition) => condition.type === 'Suspended' && condition.status === 'True')
 
-/** As long as nothing of it runs. */
+/** Scheduling directives and resources are mutable while a Job is suspended and has no active Pods. */
 const mayMove = ({ spec, status = {} }: Job): boolean =>
   spec?.suspend === true &&
   (status.startTime === undefined || isSuspended({ status } as Job)) &&
   (status.active ?? 0) === 0
 
-/** What says where Pods run and how much they get. */
+/** The template without its scheduling directives and resources. */
 function withoutPlacement({ template = {} }: JobSpec): object {
   const { nodeSelector, tolerations, affinity, schedulingGates, containers, initContainers, ...spec } =
     template.spec ?? {}

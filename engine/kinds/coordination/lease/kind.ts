@@ -1,6 +1,5 @@
 /**
- * A Lease is a claim that must be renewed: whoever holds it and stops renewing it is taken to be dead. Nodes prove with it that they
- * live, and of several copies of a controller the holder is the one that works.
+ * The Lease kind: a lock that expires unless its holder renews it. Leases carry node heartbeats and leader election.
  *
  * Upstream: pkg/registry/coordination/lease, pkg/apis/coordination/validation
  */

@@ -1,4 +1,8 @@
-/** What a Lease may say. Upstream: pkg/apis/coordination/validation/validation.go */
+/**
+ * Validation of Leases.
+ *
+ * Upstream: pkg/apis/coordination/validation/validation.go
+ */
 import type { Problem } from '../../../api/problem.ts'
 import type { Lease, LeaseSpec } from '../../../api/types.generated.ts'
 import { all, at, must, notNegative } from '../../../api/validate/check.ts'

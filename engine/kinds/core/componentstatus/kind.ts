@@ -1,5 +1,6 @@
 /**
- * A ComponentStatus tells whether a part of the control plane answers. Nobody stores it: who reads it makes the server ask.
+ * The ComponentStatus kind reports the health of control plane components. It is not stored; the API server computes it
+ * on each read.
  *
  * Upstream: pkg/registry/core/componentstatus
  */

@@ -1,6 +1,5 @@
 /**
- * A ConfigMap holds configuration that many Pods share: text under keys, or bytes where text will not do. It has neither
- * wish nor status: what is written is what there is, unless it has been declared immutable.
+ * The ConfigMap kind: text or binary configuration data by key. It has no spec or status and can be marked immutable.
  *
  * Upstream: pkg/registry/core/configmap, pkg/apis/core/validation
  */

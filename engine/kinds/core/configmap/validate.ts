@@ -1,4 +1,4 @@
-/** What a ConfigMap may hold. */
+/** Validation of ConfigMaps. */
 import type { Problem } from '../../../api/problem.ts'
 import type { ConfigMap } from '../../../api/types.generated.ts'
 import { all, at, type Check, eachEntry, FINE, join } from '../../../api/validate/check.ts'
@@ -8,10 +8,10 @@ import { invalid, tooLong } from '../../../api/validate/problems.ts'
 import { base64Length } from '../../../std/base64.ts'
 import { byteLength } from '../../../std/byte-length.ts'
 
-/** As much as etcd likes to hold under one key. */
+/** The size limit, which keeps the object small enough for etcd. */
 export const MAX_DATA_BYTES = 1024 * 1024
 
-/** Keys become names of files. */
+/** Keys must be valid file names. */
 export const dataKeys: Check<Readonly<Record<string, string>>> = eachEntry((_value, path, key) =>
   configMapKey(key).map((detail) => invalid(path, key, detail)),
 )

@@ -1,5 +1,5 @@
 /**
- * Endpoints say where the Pods of a Service are: the older way, in one object.
+ * The Endpoints kind: the legacy API that lists all backends of a Service in one object.
  *
  * Upstream: pkg/registry/core/endpoint, pkg/apis/core/v1/defaults.go
  */
@@ -12,7 +12,7 @@ import { validateEndpoints } from './validate.ts'
 
 const withPort = (ip: string, port: number): string => (ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`)
 
-/** Port by port. */
+/** Grouped by port. */
 const addresses = ({ addresses = [], ports = [] }: EndpointSubset): readonly string[] =>
   ports.length === 0
     ? addresses.map(({ ip }) => ip)

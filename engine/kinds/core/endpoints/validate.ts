@@ -1,4 +1,8 @@
-/** What Endpoints may list. Upstream: pkg/apis/core/validation/validation.go (ValidateEndpoints) */
+/**
+ * Validation of Endpoints.
+ *
+ * Upstream: pkg/apis/core/validation/validation.go (ValidateEndpoints)
+ */
 import type { Problem } from '../../../api/problem.ts'
 import type { EndpointAddress, EndpointPort, EndpointSubset, Endpoints } from '../../../api/types.generated.ts'
 import { ordinaryIP } from '../../../api/validate/addresses.ts'
@@ -8,7 +12,7 @@ import { dnsLabel, dnsSubdomain, qualifiedName } from '../../../api/validate/for
 import { PROTOCOLS, portNumber } from '../../../api/validate/ports.ts'
 import { invalid, required } from '../../../api/validate/problems.ts'
 
-/** Looked at twice: whether it is an address, and whether it is one that a Pod can have. */
+/** As upstream, checks both the syntax and that the IP is not a special address. */
 const place: Check<string> = (text, path) => [
   ...ip(text, path),
   ...(familyOf(text) ? ordinaryIP(text, path) : [invalid(path, text, 'must be a valid IP address')]),
@@ -26,7 +30,7 @@ const portRest = all<EndpointPort>(
   at('appProtocol', like(qualifiedName)),
 )
 
-/** Of several ports each has a name. */
+/** A name is required if there are several ports. */
 const portOf =
   (isOneOfMany: boolean): Check<EndpointPort> =>
   (port, path) => [

@@ -1,5 +1,5 @@
 /**
- * Whole Events out of what is kept of them. See brief.ts
+ * Expands a compact Event (see compact.ts) into the full API object.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/event.go, tools/events/event_recorder.go
  */
@@ -11,10 +11,10 @@ import { drawing, randomUid } from '../../../std/draw.ts'
 import { microTimestamp, nanosecondName, timestamp } from '../../../std/time.ts'
 import type { BriefEvent } from './brief.ts'
 
-/** What the Event is about. */
+/** The involved object. */
 export interface Subject {
   readonly uid: string
-  /** Where the Event is: of what lives in no namespace, in `default`. */
+  /** The Event's namespace; `default` for cluster-scoped objects. */
   readonly namespace: string
   readonly name: string
 }
@@ -28,7 +28,7 @@ export const subjectOf = ({ metadata: { uid = '', namespace = 'default', name } 
 export const keyOfBrief = ({ at, made }: BriefEvent, { namespace, name }: Subject): Key =>
   `${namespace}/${name}.${nanosecondName(at, (made - 1) % 1_000_000)}`
 
-/** What is said, with what the one that it is said of has of its own. */
+/** Fills in a message template: `%k` is the object's key and `%s` the argument. */
 export const spelledOut = (
   message: string,
   filling: string | null | undefined,
@@ -75,7 +75,6 @@ function ownersOf(said: Draft, { source, last }: BriefEvent) {
   return managedAfterUpdate(undefined, versions, who, timestamp(last), undefined)
 }
 
-/** The whole Event. */
 export function eventAtLength(brief: BriefEvent, subject: Subject): KubeObject {
   const { words, at, revision } = brief
   const key = keyOfBrief(brief, subject)

@@ -1,50 +1,50 @@
 /**
- * An Event in few words. Five are written for every Pod and hardly one is ever read, so the store keeps who said what about whom, and the
- * whole object is worked out when somebody looks.
+ * The compact stored form of an Event. Every Pod causes about five Events and few are ever read, so the full object is
+ * built only on read.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/record/event.go, tools/events/event_recorder.go
  */
 import type { Millis } from '../../../std/time.ts'
 
-/** Who speaks. */
+/** The reporting component. */
 export interface EventSource {
   readonly component: string
-  /** The machine that speaks, for what runs on one. */
+  /** The node, for components that run on one. */
   readonly host?: string
-  /** The newer form, with `action` and `series`. */
+  /** Uses the events.k8s.io form, with `action` and `series`. */
   readonly series?: true
-  /** The program that it is part of, when it is called otherwise. */
+  /** The binary that hosts the component, if its name differs. It becomes the field manager. */
   readonly program?: string
 }
 
-/** What is the same in many Events. */
+/** The fields that many Events share. */
 export interface Words {
   readonly type: 'Normal' | 'Warning'
   readonly reason: string
-  /** The same for many: `%s` in it stands for what each of them says of its own, `%k` for the key of what that is about. */
+  /** A template: `%s` is the Event's argument and `%k` the key of the involved object. */
   readonly message: string
-  /** As all texts here, empty when there is none. */
+  /** Like all strings here, empty if unset. */
   readonly action: string
-  /** What it is about: a kind of object, and a part of it. */
+  /** The type of the involved object. */
   readonly apiVersion: string
   readonly kind: string
   readonly isNamespaced: boolean
   readonly fieldPath: string
-  /** Of the world in which it was said: uids are drawn from it. */
+  /** The world's seed, from which UIDs are derived. */
   readonly seed: number
 }
 
 export interface BriefEvent {
   readonly source: EventSource
   readonly words: Words
-  /** What `%s` stands for; null when the message is to be taken as it is. */
+  /** The argument for `%s`; null if the message is literal. */
   readonly filling: string | null
-  /** That of what it is about, at that time; 0 when it had none. */
+  /** The involved object's resourceVersion; 0 if it had none. */
   readonly version: number
   readonly at: Millis
-  /** Under which it was last written. */
+  /** The revision of the Event's last write. */
   readonly revision: number
-  /** How often it was said, when last, and under which revision for the first time. */
+  /** The number of occurrences. `last` is the time of the latest, and `made` the creation revision. */
   readonly count: number
   readonly last: Millis
   readonly made: number

@@ -1,6 +1,6 @@
 /**
- * An Event is a line in the cluster's diary: who noticed what about which object, and how often. Two API groups show the same
- * events, `v1` under the names it always had and `events.k8s.io` under better ones.
+ * The Event kind: a report by a component about an object, with a count. The core and `events.k8s.io` groups serve the
+ * same Events with different field names.
  *
  * Upstream: pkg/registry/core/event, pkg/apis/core/validation/events.go
  */

@@ -1,4 +1,8 @@
-/** One line of `kubectl get events`. Upstream: pkg/printers/internalversion/printers.go (printEvent) */
+/**
+ * The table columns of `kubectl get events`.
+ *
+ * Upstream: pkg/printers/internalversion/printers.go (printEvent)
+ */
 import type { Cell, Column } from '../../../api/kind.ts'
 import type { Event } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'

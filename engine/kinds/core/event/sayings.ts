@@ -1,15 +1,15 @@
 /**
- * What was said of one object, in the order in which it was said first. A large cluster has more Events than anything else, so they stand side
- * by side in one list instead of being an object each.
+ * All Events of one object, packed into a flat array in creation order. A large cluster has more Events than any other
+ * object, so this saves memory.
  *
- * Upstream: nothing
+ * Upstream: no counterpart
  */
 import type { Millis } from '../../../std/time.ts'
 import type { BriefEvent, EventSource, Words } from './brief.ts'
 
 /**
- * First the namespace of its Events (of what lives in none, `default`) and its name. Then six for each: source, words, filling, version, time
- * (once it was said again, all of it) and revision.
+ * The namespace and the object's name, then six slots per Event: source, template, argument, resourceVersion, time and
+ * revision. For a repeated Event, the time slot holds the whole compact Event.
  */
 export type Sayings = readonly (EventSource | Words | string | number | BriefEvent | null)[]
 
@@ -19,7 +19,7 @@ export const FIRST = 2
 export const wordsAt = (sayings: Sayings, at: number): Words => sayings[at + 1] as Words
 export const timeAt = (sayings: Sayings, at: number): Millis | BriefEvent => sayings[at + 4] as Millis | BriefEvent
 
-/** Where everything stands that a source has said. Those who speak in series count what all have said. */
+/** The offsets of a source's Events. For a source that uses series, all Events count. */
 export function placesOf({ component, host, series }: EventSource, sayings: Sayings): readonly number[] {
   const places: number[] = []
   for (let at = FIRST; at < sayings.length; at += PLACES) {
@@ -43,14 +43,14 @@ export function briefAt(sayings: Sayings, place: number): BriefEvent {
   return { source, words, filling, version, at, revision, count: 1, last: at, made: revision }
 }
 
-/** Where something stands that was written under this revision; behind everything when nothing was. */
+/** The offset of the Event written at this revision; the array's length if there is none. */
 export function placeOf(sayings: Sayings, revision: number): number {
   let at = FIRST
   while (at < sayings.length && sayings[at + 5] !== revision) at += PLACES
   return at
 }
 
-/** With something said: in place of what was written under another revision, or behind everything. */
+/** Replaces the Event written at revision `before`, or appends a new one. */
 export function withSaying(sayings: Sayings, brief: BriefEvent, before = brief.revision): Sayings {
   const { source, words, filling, version, at, revision, count } = brief
   const time = count === 1 ? at : brief

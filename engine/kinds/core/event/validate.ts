@@ -1,6 +1,6 @@
 /**
- * What an event may say. Those of the old form hardly anything can be wrong with; those with an `eventTime` are looked at as in the
- * newer group.
+ * Validation of Events. Legacy Events are barely validated; those with an `eventTime` follow the rules of
+ * events.k8s.io.
  *
  * Upstream: pkg/apis/core/validation/events.go
  */
@@ -13,7 +13,7 @@ import { byteLength } from '../../../std/byte-length.ts'
 
 const MISMATCH = 'does not match event.namespace'
 
-/** Namespaces in which things without a namespace are written about. */
+/** The namespaces allowed for Events about cluster-scoped objects. */
 const forClusterScope = ({ eventTime }: Event): readonly string[] =>
   eventTime ? ['default', 'kube-system'] : ['default']
 
@@ -36,7 +36,7 @@ const said =
   (event) =>
     event[field] ? FINE : [required(field)]
 
-/** The two groups call the reporter by different names. */
+/** The field's name differs between the two API groups. */
 type ReporterField = 'reportingComponent' | 'reportingController'
 
 const reporter =

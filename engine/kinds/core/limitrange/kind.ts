@@ -1,5 +1,5 @@
 /**
- * A LimitRange says how much one Pod, container or claim of a namespace may ask for, and what it gets when it does not say.
+ * The LimitRange kind: minimum, maximum and default resources for the Pods, containers and PVCs of a namespace.
  *
  * Upstream: pkg/registry/core/limitrange, pkg/apis/core/v1/defaults.go
  */
@@ -21,7 +21,7 @@ const rounded = filling<LimitRangeItem>(
   },
 )
 
-/** What is not said of a container follows from what is: limits from the most, requests from limits, then from the least. */
+/** For containers, `default` falls back to `max`, and `defaultRequest` to `default` and then `min`. */
 const item: Fill<LimitRangeItem> = (said) => {
   if (said.type !== 'Container') return said
   const limits = { ...said.max, ...said.default }

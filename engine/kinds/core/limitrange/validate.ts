@@ -1,5 +1,5 @@
 /**
- * Whether the numbers of a LimitRange can be kept at all: the least below the most, and what is given by itself between them.
+ * Validation of LimitRanges: min <= defaultRequest <= default <= max, and a consistent ratio.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateLimitRange)
  */
@@ -47,12 +47,12 @@ const storage = ({ type, min = {}, max = {} }: LimitRangeItem, path: string): re
 interface Rule {
   readonly less: Part
   readonly more: Part
-  /** Which of the two is complained about, and which one's amount is quoted. */
+  /** The field that the error is reported on, and the one whose value it quotes. */
   readonly at: Part
   readonly quoted: Part
 }
 
-/** Each must not be above the next. */
+/** In each rule, `less` must not exceed `more`. */
 const ORDER: readonly Rule[] = [
   { less: 'min', more: 'max', at: 'min', quoted: 'min' },
   { less: 'min', more: 'defaultRequest', at: 'defaultRequest', quoted: 'defaultRequest' },
@@ -84,7 +84,7 @@ function order(item: LimitRangeItem, name: string, path: string): readonly Probl
 
 const milli = (amount: string): number => milliValueOfQuantity(quantityOf(amount))
 
-/** A limit may be so many times its request, but never more than the most is of the least. */
+/** `maxLimitRequestRatio` must be between 1 and max/min. */
 function ratio(item: LimitRangeItem, name: string, path: string): readonly Problem[] {
   const [wanted, least, most] = (['maxLimitRequestRatio', 'min', 'max'] as const).map(
     (part) => amountsOf(item, part)[name],

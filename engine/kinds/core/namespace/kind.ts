@@ -1,6 +1,6 @@
 /**
- * A Namespace is a room in the cluster: names are unique inside it, and quotas, policies and permissions stop at its walls. It is
- * born with the finalizer `kubernetes`, so that it stays, Terminating, until all that it holds is gone.
+ * The Namespace kind: a scope for names, quotas, policies and permissions. Its `kubernetes` finalizer keeps it
+ * Terminating until all its objects are deleted.
  *
  * Upstream: pkg/registry/core/namespace, pkg/apis/core/{v1/defaults.go,validation}
  */
@@ -14,7 +14,7 @@ import { validateNamespace, validateNamespaceUpdate } from './validate.ts'
 
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 
-/** Selectors can only see labels, so every Namespace wears its name. */
+/** Adds the name as a label, so that namespace selectors can match it. */
 function labelled(namespace: Namespace): Namespace {
   const { name, labels } = namespace.metadata
   if (!name || labels?.[NAME_LABEL] === name) return namespace
@@ -30,7 +30,7 @@ function prepareCreate(namespace: Namespace): Namespace {
   return withField(withField(namespace, 'spec', spec), 'status', { phase: 'Active' })
 }
 
-/** Finalizers of a Namespace can only be taken away, through the door `finalize`. */
+/** `spec.finalizers` can change only through the `finalize` subresource. */
 function prepareUpdate(namespace: Namespace, old: Namespace, subresource: string): Namespace {
   if (subresource === 'finalize') return withField(namespace, 'status', old.status)
   const kept = withField(namespace, 'spec', old.spec)

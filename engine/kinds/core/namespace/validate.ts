@@ -1,5 +1,5 @@
 /**
- * What a Namespace may say. Its finalizers are of its own kind, beside those that every object has.
+ * Validation of Namespaces, including `spec.finalizers`, which is separate from `metadata.finalizers`.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateNamespace)
  */
@@ -29,7 +29,7 @@ const LEVELS = ['privileged', 'baseline', 'restricted']
 const MODES = ['enforce', 'audit', 'warn']
 const SECURITY = 'pod-security.kubernetes.io/'
 
-/** How strict the room is with Pods is said in labels, so labels are checked for it. */
+/** Validates the Pod Security Admission labels. */
 function securityProblems({ metadata: { labels = {} } }: Namespace): readonly Problem[] {
   return MODES.flatMap((mode) => {
     const level = labels[`${SECURITY}${mode}`]
@@ -46,13 +46,13 @@ function securityProblems({ metadata: { labels = {} } }: Namespace): readonly Pr
   })
 }
 
-/** Pod Security has its say only about what is otherwise fine. */
+/** Pod Security labels are checked only if the rest is valid, as upstream does that in admission. */
 export function validateNamespace(namespace: Namespace): readonly Problem[] {
   const problems = finalizersOf(namespace).flatMap(finalizerProblems)
   return problems.length > 0 ? problems : securityProblems(namespace)
 }
 
-/** A Namespace that is not being deleted is Active, and one that is, is Terminating. */
+/** The phase must be Terminating during deletion and Active otherwise. */
 function phaseProblems({ metadata, status }: Namespace): readonly Problem[] {
   const wanted = metadata.deletionTimestamp ? 'Terminating' : 'Active'
   const { phase = '' as const } = status ?? {}

@@ -1,6 +1,6 @@
 /**
- * A Node stands for a machine: what it has, how it is, and whether work may go there. The kubelet on the machine writes most of
- * it; people cordon and taint it.
+ * The Node kind: a machine's capacity, conditions and schedulability. The kubelet writes its status; users cordon and
+ * taint it.
  *
  * Upstream: pkg/registry/core/node, pkg/apis/core/{v1/defaults.go,validation}
  */
@@ -17,14 +17,14 @@ import { nodeWarnings } from './warnings.ts'
 
 type Spec = NonNullable<Node['spec']>
 
-/** One range under two names; where they differ the older name wins. */
+/** Keeps `podCIDR` and `podCIDRs` in sync. If they differ, `podCIDR` wins. */
 function inStep(spec: Spec): Spec {
   const { podCIDR = '', podCIDRs = [] } = spec
   if (podCIDR === (podCIDRs[0] ?? '')) return spec
   return podCIDR === '' ? { ...spec, podCIDR: podCIDRs[0]! } : { ...spec, podCIDRs: [podCIDR] }
 }
 
-/** Dynamic kubelet configuration is gone. */
+/** Drops the fields of dynamic kubelet configuration, which was removed. */
 const withoutConfig = filling<Node>(
   {},
   {
@@ -48,7 +48,7 @@ export const nodeKind = defineKind<Node>({
   prepareUpdate: twoDoors,
   withoutDisabled: withoutConfig,
   validate: validateNode,
-  // Upstream looks at an updated Node twice, as if it were new and as a change, and tells of both.
+  // Upstream runs both the create and the update validation, and reports the errors of both.
   validateUpdate: (node, old, door) => [
     ...(door === 'status' ? [] : validateNode(node)),
     ...validateNodeUpdate(node, old),

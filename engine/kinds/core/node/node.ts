@@ -1,5 +1,5 @@
 /**
- * A node as its controllers read it, and the questions they share: is it ready, in which zone is it, which taints does it bear.
+ * The Node type that controllers use, with accessors for readiness, zone and taints.
  *
  * Upstream: staging/src/k8s.io/api/core/v1/types.go, staging/src/k8s.io/component-helpers/node
  */
@@ -31,7 +31,7 @@ export interface Node extends KubeObject {
   readonly status?: { readonly conditions?: readonly NodeCondition[] }
 }
 
-/** The Lease by which a kubelet says that it is there. */
+/** The Lease that carries a kubelet's heartbeat. */
 export interface NodeLease extends KubeObject {
   readonly spec?: { readonly renewTime?: string }
 }
@@ -43,7 +43,7 @@ export const NOT_READY = 'node.kubernetes.io/not-ready'
 export const UNREACHABLE = 'node.kubernetes.io/unreachable'
 export const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service'
 
-/** In a cloud a node begins with this. */
+/** The taint with which a cloud node registers. */
 export const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized'
 
 export const taintsOf = ({ spec }: Node): readonly Taint[] => spec?.taints ?? []
@@ -53,7 +53,7 @@ export const readiness = ({ status }: Node): NodeCondition | undefined =>
 
 export const isNodeReady = (node: Node): boolean => readiness(node)?.status === 'True'
 
-/** Region and zone in one word; nodes without labels are in one zone together. */
+/** The region and zone as one key. Nodes without these labels share one zone. */
 export function zoneOf({ metadata }: Node): string {
   const labels = metadata.labels ?? {}
   return `${labels['topology.kubernetes.io/region'] ?? ''}:${labels['topology.kubernetes.io/zone'] ?? ''}`

@@ -1,4 +1,8 @@
-/** Labels of nodes that have other names by now. Upstream: pkg/api/node/util.go */
+/**
+ * Deprecated node labels and their replacements.
+ *
+ * Upstream: pkg/api/node/util.go
+ */
 const OLD_LABELS: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
   'beta.kubernetes.io/os': 'deprecated since v1.14; use "kubernetes.io/os" instead',

@@ -1,8 +1,8 @@
 /**
- * Where nodes stand: their zones and regions, which their Pods and endpoints tell on. It is asked for every Pod and hardly ever changes, so
- * it is kept apart from the nodes, and follows what changed in them since the last look.
+ * A cache of each node's zone and region, which are copied to Pods and endpoints. They are read for every Pod and
+ * rarely change, so the cache is updated incrementally.
  *
- * Upstream: nothing; there the node is looked up
+ * Upstream: no counterpart; it looks up the Node.
  */
 import type { KubeObject } from '../../../api/object.ts'
 import { emptySorted, type Sorted } from '../../../std/sorted.ts'
@@ -27,7 +27,7 @@ const isSame = (one: Place, other: Place | undefined): boolean =>
   other !== undefined && one.zone === other.zone && one.region === other.region
 
 export interface Places {
-  /** By the names of all nodes there are. */
+  /** By node name. */
   readonly ofNodes: ReadonlyMap<string, Place>
 }
 
@@ -43,7 +43,10 @@ function move(name: string, _: unknown, node: KubeObject | undefined): void {
   places = { ofNodes }
 }
 
-/** The very same object as long as no node comes, goes or moves. Valid until it is asked of other nodes. */
+/**
+ * Returns the same reference until a node is added, removed or changes its topology. The result is valid until the next
+ * call.
+ */
 export function placesOf(nodes: Sorted<KubeObject>): Places {
   visitDifferences(known, nodes, move)
   known = nodes

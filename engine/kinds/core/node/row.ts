@@ -1,4 +1,8 @@
-/** One line of `kubectl get nodes`. Upstream: pkg/printers/internalversion/printers.go (printNode) */
+/**
+ * The table cells of `kubectl get nodes`.
+ *
+ * Upstream: pkg/printers/internalversion/printers.go (printNode)
+ */
 import type { Cell } from '../../../api/kind.ts'
 import type { Node } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'
@@ -19,7 +23,7 @@ function roleOf([label, value]: readonly [string, string]): string {
   return label === 'kubernetes.io/role' ? value : ''
 }
 
-/** Roles are only labels, in a new spelling and an old one. */
+/** Roles come from `node-role.kubernetes.io/*` labels and the legacy `kubernetes.io/role` label. */
 export function nodeRoles({ metadata }: Node): readonly string[] {
   const roles = Object.entries(metadata.labels ?? {})
     .map(roleOf)

@@ -1,5 +1,5 @@
 /**
- * What a Node may say, and what of it stays once it has been said.
+ * Validation of Nodes, including the fields that can be set only once.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateNode, ValidateNodeUpdate)
  */
@@ -14,7 +14,7 @@ import { resourceQuantity } from '../../../api/validate/resource-names.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { taint } from '../pod/validate-affinity.ts'
 
-/** Each pair of key and effect once. Upstream looks for taints under metadata. */
+/** Taints must be unique by key and effect. Upstream reports them under `metadata`. */
 const taints: Check<readonly Taint[]> = (list, path) => {
   const taken = new Set<string>()
   return list.flatMap((value, index) => {

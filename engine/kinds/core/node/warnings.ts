@@ -1,4 +1,8 @@
-/** What a Node may say though nobody reads it any more. Upstream: pkg/api/node/util.go (GetWarningsForNode) */
+/**
+ * API warnings for Nodes.
+ *
+ * Upstream: pkg/api/node/util.go (GetWarningsForNode)
+ */
 import type { Node } from '../../../api/types.generated.ts'
 import { spellingOfRange } from '../../../api/validate/spelling.ts'
 

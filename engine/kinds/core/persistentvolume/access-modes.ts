@@ -1,4 +1,8 @@
-/** Ways to mount a volume, as tables write them. Upstream: pkg/apis/core/helper/helpers.go (GetAccessModesAsString) */
+/**
+ * The abbreviations of access modes in tables.
+ *
+ * Upstream: pkg/apis/core/helper/helpers.go (GetAccessModesAsString)
+ */
 const SHORT: Readonly<Record<string, string>> = {
   ReadWriteOnce: 'RWO',
   ReadOnlyMany: 'ROX',

@@ -1,5 +1,5 @@
 /**
- * A PersistentVolume is storage that outlives the Pods that use it.
+ * The PersistentVolume kind: storage whose lifecycle is independent of any Pod.
  *
  * Upstream: pkg/registry/core/persistentvolume, pkg/apis/core/v1/defaults.go
  */
@@ -15,7 +15,7 @@ import { goneSources } from '../pod/volume-warnings.ts'
 import { accessModesText } from './access-modes.ts'
 import { validateVolume, validateVolumeUpdate } from './validate.ts'
 
-/** Also of volumes that stand in what attaches them. */
+/** Volume source defaults, also used for the inline volume of a VolumeAttachment. */
 export const storage = STORAGE as Inner<PersistentVolumeSpec>
 
 const spec = filling<PersistentVolumeSpec>(
@@ -35,7 +35,7 @@ function warnings({ spec }: PersistentVolume): readonly string[] {
   return spec?.persistentVolumeReclaimPolicy === 'Recycle' ? [RECYCLE, ...gone] : gone
 }
 
-/** Who changes the phase need not say when. */
+/** Maintains `lastPhaseTransitionTime` unless the client sets it. */
 function withTransition(volume: PersistentVolume, { status: before }: PersistentVolume, now: Millis): PersistentVolume {
   const { status } = volume
   const { phase, lastPhaseTransitionTime: told } = status ?? {}

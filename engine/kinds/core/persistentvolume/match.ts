@@ -1,7 +1,9 @@
 /**
- * Which PersistentVolume a claim gets: the smallest that is large enough, among those that can do little more than what is asked.
+ * Matches PersistentVolumes to claims. The best match has the fewest access modes, then the smallest sufficient
+ * capacity.
  *
- * Upstream: staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go, pkg/controller/volume/persistentvolume/index.go
+ * Upstream: staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go,
+ * pkg/controller/volume/persistentvolume/index.go
  */
 import { isDeleting, type KubeObject } from '../../../api/object.ts'
 import { matchesSelector } from '../../../api/selector.ts'
@@ -14,7 +16,7 @@ const askedBy = ({ spec }: PersistentVolumeClaim) => quantityOf(spec?.resources?
 
 const classOf = ({ spec }: PersistentVolume | PersistentVolumeClaim): string => spec?.storageClassName ?? ''
 
-/** Whether the volume says that it is for this very claim; one that was made for a claim of that name says no uid. */
+/** Whether the volume's `claimRef` names this claim. A pre-bound volume has no UID there. */
 export function isFor({ spec }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
   const { namespace, name, uid } = spec?.claimRef ?? {}
   return namespace === metadata.namespace && name === metadata.name && (!uid || uid === metadata.uid)
@@ -22,7 +24,7 @@ export function isFor({ spec }: PersistentVolume, { metadata }: PersistentVolume
 
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller'
 
-/** The object with annotations that it did not have. */
+/** Adds the annotations that are missing. */
 export function annotated<T extends KubeObject>(object: T, names: readonly string[], value = 'yes'): T {
   const { annotations } = object.metadata
   const added = Object.fromEntries(
@@ -33,14 +35,13 @@ export function annotated<T extends KubeObject>(object: T, names: readonly strin
     : { ...object, metadata: { ...object.metadata, annotations: { ...annotations, ...added } } }
 }
 
-/** The object without an annotation. */
 export function without<T extends KubeObject>(object: T, name: string): T {
   const { annotations, ...metadata } = object.metadata
   const left = Object.entries(annotations ?? {}).filter(([one]) => one !== name)
   return { ...object, metadata: { ...metadata, ...(left.length > 0 && { annotations: Object.fromEntries(left) }) } }
 }
 
-/** The volume when it says whose it is. */
+/** Sets the volume's `claimRef`. */
 export function claimedBy(volume: PersistentVolume, { metadata }: PersistentVolumeClaim): PersistentVolume {
   const { namespace, name, uid, resourceVersion } = metadata
   if (volume.spec?.claimRef?.uid === uid) return volume
@@ -52,7 +53,7 @@ export function claimedBy(volume: PersistentVolume, { metadata }: PersistentVolu
 const isTooSmall = (volume: PersistentVolume, claim: PersistentVolumeClaim): boolean =>
   compareQuantities(sizeOf(volume), askedBy(claim)) < 0
 
-/** Why the volume cannot be used as the claim wants. */
+/** Why the volume's attributes class, volume mode or access modes do not satisfy the claim. */
 function misuse({ spec: has }: PersistentVolume, { spec: wants }: PersistentVolumeClaim): string | undefined {
   if ((has?.volumeAttributesClassName ?? '') !== (wants?.volumeAttributesClassName ?? ''))
     return 'volumeAttributesClassName does not match'
@@ -61,13 +62,13 @@ function misuse({ spec: has }: PersistentVolume, { spec: wants }: PersistentVolu
   return (wants?.accessModes ?? []).every((mode) => modes.includes(mode)) ? undefined : 'incompatible accessMode'
 }
 
-/** Why the claim cannot have the volume that it asks for by name. */
+/** Why the volume does not satisfy the claim; undefined if it does. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (isTooSmall(volume, claim)) return 'requested PV is too small'
   return classOf(volume) === classOf(claim) ? misuse(volume, claim) : 'storageClassName does not match'
 }
 
-/** The volume that was made for the claim, or is kept for it, whatever its class. */
+/** The volume that is pre-bound to the claim, regardless of its StorageClass. */
 export const reservedFor = (
   volumes: readonly PersistentVolume[],
   claim: PersistentVolumeClaim,
@@ -76,7 +77,7 @@ export const reservedFor = (
     (volume) => isFor(volume, claim) && !isDeleting(volume) && !isTooSmall(volume, claim) && !misuse(volume, claim),
   )
 
-/** Volumes that nobody has and that the claim could. */
+/** The Available volumes that satisfy the claim. */
 export function freeFor(
   volumes: readonly PersistentVolume[],
   claim: PersistentVolumeClaim,
@@ -92,11 +93,10 @@ export function freeFor(
   )
 }
 
-/** Small before large. */
 export const bySize = (a: PersistentVolume, b: PersistentVolume): number => compareQuantities(sizeOf(a), sizeOf(b))
 
 const modesOf = ({ spec }: PersistentVolume): number => spec?.accessModes?.length ?? 0
 
-/** Few access modes before many, small before large. */
+/** Prefers fewer access modes, then a smaller capacity. */
 export const closest = (volumes: readonly PersistentVolume[]): PersistentVolume | undefined =>
   [...volumes].sort((a, b) => modesOf(a) - modesOf(b) || bySize(a, b))[0]

@@ -1,5 +1,5 @@
 /**
- * What a PersistentVolume may say: one kind of storage, how much of it there is, and from where it can be reached.
+ * Validation of PersistentVolumes: volume source, capacity, access modes and node affinity.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeSpec)
  */
@@ -68,7 +68,7 @@ const storageos = all<StorageOSPersistentVolumeSource>(
   at('secretRef', need('namespace')),
 )
 
-/** Less is said about its names than in a Pod. */
+/** The error messages are shorter than for an iSCSI volume in a Pod. */
 const iscsi = all<ISCSIPersistentVolumeSource>(
   (value, path) =>
     ofPods
@@ -81,7 +81,7 @@ const local = need<LocalVolumeSource, 'path'>('path', noBacksteps)
 
 type Source = Exclude<keyof PersistentVolumeSpec, 'capacity' | 'accessModes' | 'claimRef'>
 
-/** In the order in which they are looked for. */
+/** In upstream's validation order. */
 const SOURCES: Readonly<Partial<Record<Source, Check<never>>>> = {
   hostPath: ofPods.hostPath,
   gcePersistentDisk: ofPods.gcePersistentDisk,
@@ -111,10 +111,10 @@ const NAMES = Object.keys(SOURCES) as readonly Source[]
 
 const sourcesIn = (spec: PersistentVolumeSpec): readonly Source[] => NAMES.filter((name) => spec[name] !== undefined)
 
-/** What is wrong inside of a disk of Google's is told under another name. */
+/** Upstream reports errors in `gcePersistentDisk` under another field name. */
 const shownSource = (name: Source): string => (name === 'gcePersistentDisk' ? 'persistentDisk' : name)
 
-/** A driver of one's own may stand beside another source, for nobody counts it. */
+/** Upstream does not reject `flexVolume` as a second source. */
 const oneMore: Check<Source> = (name, path) =>
   name === 'flexVolume'
     ? FINE
@@ -153,7 +153,7 @@ const places: Check<PersistentVolumeSpec> = (value, path) =>
     ? [required(`${path}.nodeAffinity`, 'Local volume requires node affinity')]
     : FINE
 
-/** Nobody should empty a whole machine. */
+/** Recycling a hostPath of `/` would erase the node. */
 const notRoot: Check<PersistentVolumeSpec> = ({ hostPath, persistentVolumeReclaimPolicy: policy }, path) =>
   policy === 'Recycle' && /^\/[/.]*$/.test(hostPath?.path ?? '')
     ? [forbidden(`${path}.persistentVolumeReclaimPolicy`, "may not be 'recycle' for a hostPath mount of '/'")]
@@ -183,7 +183,7 @@ const spec = all<PersistentVolumeSpec>(
 
 const INLINE = 'in the context of inline volumes'
 
-/** A volume that is no object of its own, but stands in what attaches it: of a storage driver, and not to be claimed. */
+/** Validates the inline volume of a VolumeAttachment, which must be a CSI volume without a claim. */
 export const inlineVolume: Check<PersistentVolumeSpec> = (value, path) => {
   const not = (name: 'capacity' | 'claimRef' | 'nodeAffinity'): readonly Problem[] =>
     value[name] === undefined ? FINE : [forbidden(`${path}.${name}`, `may not be specified ${INLINE}`)]
@@ -210,13 +210,13 @@ const NO_SPEC: PersistentVolumeSpec = {}
 
 export const validateVolume = (volume: PersistentVolume): readonly Problem[] => spec(volume.spec ?? NO_SPEC, 'spec')
 
-/** The server holds the sources between the capacity and all else. */
+/** In the internal type, the sources directly follow `capacity`. */
 function sourceText(said: PersistentVolumeSpec): string {
   const form = Object.entries(internalForm('PersistentVolumeSpec', said))
   return goJson(Object.fromEntries(form.slice(1, 1 + NAMES.length)), ' ')
 }
 
-/** A secret for growing may still be named. */
+/** `controllerExpandSecretRef` may be added after creation. */
 const withoutNewSecret = (now: PersistentVolumeSpec, { csi: before }: PersistentVolumeSpec): PersistentVolumeSpec => {
   if (!before || before.controllerExpandSecretRef || !now.csi?.controllerExpandSecretRef) return now
   const { controllerExpandSecretRef: _, ...kept } = now.csi
@@ -241,7 +241,7 @@ const NEWER_LABELS: Readonly<Record<string, string>> = {
   'failure-domain.beta.kubernetes.io/zone': 'topology.kubernetes.io/zone',
 }
 
-/** With the newer names of labels where they are used now. Upstream takes none for the newer name of a label that has none. */
+/** Applies allowed changes from beta to GA label keys. As upstream, a label without a GA name maps to the empty key. */
 const renamed = (before: NodeSelectorTerm, now: NodeSelectorTerm | undefined): NodeSelectorTerm => ({
   ...before,
   ...(before.matchExpressions && {

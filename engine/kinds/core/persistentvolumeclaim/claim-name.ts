@@ -1,11 +1,11 @@
-/** Which claim a volume of a Pod stands for. */
+/** Finds the PersistentVolumeClaim of a Pod's volume. */
 import type { KubeObject } from '../../../api/object.ts'
 import type { Pod, Volume } from '../../../api/types.generated.ts'
 
-/** A volume that is a template for a claim has a claim that is called after the Pod and itself. */
+/** The claim of a generic ephemeral volume is named `<pod>-<volume>`. */
 export const claimNameOf = (pod: string, { name, persistentVolumeClaim, ephemeral }: Volume): string | undefined =>
   persistentVolumeClaim?.claimName ?? (ephemeral && `${pod}-${name}`)
 
-/** Whether claims have to be made for a Pod. */
+/** Whether the Pod has generic ephemeral volumes, for which claims must be created. */
 export const bringsTemplates = (pod: KubeObject): boolean =>
   ((pod as Pod).spec?.volumes ?? []).some(({ ephemeral }) => ephemeral !== undefined)

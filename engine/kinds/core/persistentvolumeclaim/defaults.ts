@@ -1,5 +1,5 @@
 /**
- * A claim's source can be named in two fields; what is said in one is said in the other.
+ * Defaults for PersistentVolumeClaims, including keeping `dataSource` and `dataSourceRef` in sync.
  *
  * Upstream: pkg/registry/core/persistentvolumeclaim (NormalizeDataSources), pkg/apis/core/v1/defaults.go
  */
@@ -15,7 +15,10 @@ export const defaultClaimSpec = filling<PersistentVolumeClaimSpec>(
 const isKnown = ({ apiGroup, kind }: TypedLocalObjectReference): boolean =>
   apiGroup ? apiGroup === 'snapshot.storage.k8s.io' && kind === 'VolumeSnapshot' : kind === 'PersistentVolumeClaim'
 
-/** The older field alone names claims and snapshots only; the newer one no other namespace, as that feature is off. */
+/**
+ * Drops a lone `dataSource` that is not a PVC or VolumeSnapshot, and a cross-namespace `dataSourceRef`, whose feature
+ * gate is off.
+ */
 const knownSources: Fill<PersistentVolumeClaimSpec> = (said) => {
   const near = said.dataSourceRef?.namespace ? withField(said, 'dataSourceRef', undefined) : said
   const isAlone = near.dataSource && !near.dataSourceRef
@@ -25,7 +28,7 @@ const knownSources: Fill<PersistentVolumeClaimSpec> = (said) => {
 const hasSource = ({ dataSource, dataSourceRef }: PersistentVolumeClaimSpec): boolean =>
   dataSource !== undefined || dataSourceRef !== undefined
 
-/** A claim that had a source before is told what is wrong with the new one instead. */
+/** If the old claim had a source, nothing is dropped, so validation reports the change. */
 export const withBothSources =
   (old: PersistentVolumeClaimSpec = {}): Fill<PersistentVolumeClaimSpec> =>
   (said) => {

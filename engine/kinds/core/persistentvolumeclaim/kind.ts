@@ -1,5 +1,5 @@
 /**
- * A claim asks for a volume without knowing which.
+ * The PersistentVolumeClaim kind: a request for storage, which is bound to a matching PersistentVolume.
  *
  * Upstream: pkg/registry/core/persistentvolumeclaim
  */

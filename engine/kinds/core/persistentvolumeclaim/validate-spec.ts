@@ -1,5 +1,5 @@
 /**
- * What a claim for storage may ask for; claims that are made for a Pod are checked by the same table.
+ * Validation of a PersistentVolumeClaim's spec, also used for claim templates.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec)
  */
@@ -20,7 +20,7 @@ import { labelSelector, labels } from '../../../api/validate/selectors.ts'
 
 export const ACCESS_MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod']
 
-/** One Pod alone, or several machines: not both. */
+/** ReadWriteOncePod cannot be combined with other access modes. */
 export const accessModes: Check<readonly string[]> = (modes, path) => {
   const strange = modes.filter((mode) => !ACCESS_MODES.includes(mode))
   const alone = modes.includes('ReadWriteOncePod')
@@ -57,7 +57,7 @@ const sourceRef = all<TypedObjectReference>(source as Check<TypedObjectReference
 
 const className = like(dnsSubdomain)
 
-/** One source under two names, of which the older knows no namespace. */
+/** `dataSource` and `dataSourceRef` must agree, and `dataSource` cannot express a namespace. */
 const sameSource: Check<PersistentVolumeClaimSpec> = ({ dataSource, dataSourceRef }, path) => {
   if (!dataSource || !dataSourceRef) return FINE
   if (dataSourceRef.namespace)
@@ -80,7 +80,7 @@ export const claimSpec = all<PersistentVolumeClaimSpec>(
 
 const ALLOWED_METADATA = ['labels', 'annotations']
 
-/** Of a template's metadata only labels and annotations have an effect: the rest must not look as if it had. */
+/** A template's metadata may have only labels and annotations. */
 export const templateMetadata: Check<NonNullable<PersistentVolumeClaimTemplate['metadata']>> = (metadata, path) => [
   ...annotationProblems(metadata.annotations, `${path}.annotations`),
   ...labels(metadata.labels ?? {}, `${path}.labels`),

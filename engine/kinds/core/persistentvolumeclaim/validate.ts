@@ -1,5 +1,6 @@
 /**
- * What of a claim may change: once it is bound it may ask for more room, and for another class of attributes.
+ * Validation of PersistentVolumeClaim updates. A bound claim can change only its storage request and
+ * VolumeAttributesClass.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimUpdate)
  */
@@ -25,10 +26,10 @@ const NO_SPEC: PersistentVolumeClaimSpec = {}
 
 export const validateClaim = ({ spec = NO_SPEC }: PersistentVolumeClaim): readonly Problem[] => claimSpec(spec, 'spec')
 
-/** Who named no class may name one later: so a default reaches claims that were there before it. */
+/** An unset `storageClassName` may be set later, which allows retroactive default class assignment. */
 const withoutClass = ({ storageClassName: _, ...spec }: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec => spec
 
-/** The new spec with everything as before that may change. */
+/** The new spec with its mutable fields reset to their old values, for comparison. */
 function settled(claim: PersistentVolumeClaim, before: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   const { spec: given = NO_SPEC, status } = claim
   const spec = before.storageClassName === undefined ? withoutClass(given) : given
@@ -59,7 +60,7 @@ function fixed(claim: PersistentVolumeClaim, before: PersistentVolumeClaimSpec):
 
 const storageOf = ({ spec }: PersistentVolumeClaim): string => spec?.resources?.requests?.storage ?? '0'
 
-/** Less may be asked for again only while the volume has not grown yet. */
+/** The request can be lowered only while it stays above `status.capacity`. */
 function notSmaller(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): readonly Problem[] {
   const wanted = storageOf(claim)
   const isLess = compareAmounts(wanted, storageOf(old)) < 0
@@ -71,7 +72,7 @@ function notSmaller(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): r
 
 const CLASS = 'spec.volumeAttributesClassName'
 
-/** Once a volume has a class of attributes, its claim names one. */
+/** `volumeAttributesClassName` cannot be cleared once a class has been applied. */
 function classKept({ spec }: PersistentVolumeClaim, { spec: before, status: had }: PersistentVolumeClaim) {
   const [now, set] = [spec?.volumeAttributesClassName, had?.currentVolumeAttributesClassName !== undefined]
   if (!set || now || now === before?.volumeAttributesClassName) return FINE
@@ -79,7 +80,7 @@ function classKept({ spec }: PersistentVolumeClaim, { spec: before, status: had 
   return [forbidden(CLASS, `update to ${what} is forbidden when status.currentVolumeAttributesClassName is not nil`)]
 }
 
-/** Kubernetes itself knows of nothing but storage that a claim could get. */
+/** `storage` is the only native resource name allowed. */
 const given: Check<string> = (name, path) => {
   const wrong = like(qualifiedName)(name, path)
   return wrong.length > 0 || !isNative(name) || name === 'storage' ? wrong : [notSupported(path, name, ['storage'])]

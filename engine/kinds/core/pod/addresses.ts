@@ -1,5 +1,5 @@
 /**
- * A Pod's own address stands in a status under two names. Whoever says one says both, and where they differ the older name wins.
+ * Keeps a Pod's `status.podIP` and `status.podIPs` in sync. If they differ, `podIP` wins.
  *
  * Upstream: pkg/apis/core/v1/conversion.go (Convert_v1_PodStatus_To_core_PodStatus)
  */

@@ -1,5 +1,5 @@
 /**
- * AppArmor profiles of containers stood in annotations once. A new Pod that still says them there has them in its fields, too.
+ * Copies AppArmor profiles from the deprecated container annotations to the `appArmorProfile` fields of a new Pod.
  *
  * Upstream: pkg/registry/core/pod/strategy.go (applyAppArmorVersionSkew)
  */
@@ -11,7 +11,7 @@ export const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/'
 
 const LOCAL = 'localhost/'
 
-/** Undefined for what is no profile. */
+/** Returns undefined for an invalid annotation. */
 function profileFrom(annotation: string): AppArmorProfile | undefined {
   if (annotation === 'unconfined') return { type: 'Unconfined' }
   if (annotation === 'runtime/default') return { type: 'RuntimeDefault' }
@@ -19,7 +19,10 @@ function profileFrom(annotation: string): AppArmorProfile | undefined {
   return localhostProfile ? { type: 'Localhost', localhostProfile } : undefined
 }
 
-/** What a container says in an annotation only, and not like its Pod; null where nobody understands it. */
+/**
+ * The profile that a container sets only by annotation, if it differs from the Pod's; null if the annotation is
+ * invalid.
+ */
 export function saidInAnnotation({ metadata, spec }: Pod, { name, securityContext }: Container) {
   const annotation = metadata.annotations?.[APP_ARMOR + name]
   if (annotation === undefined || securityContext?.appArmorProfile || spec?.os?.name === 'windows') return undefined

@@ -1,7 +1,6 @@
 /**
- * What a Pod's author need not say. Templates of workloads are filled in with the same tables, so that what a
- * Deployment shows is what its Pods will be; only what depends on being a Pod (requests from limits, host
- * ports, service links) waits until there is one.
+ * Defaults for Pods and Pod templates. Some apply only to Pods: requests from limits, host ports and
+ * `enableServiceLinks`.
  *
  * Upstream: pkg/apis/core/v1/defaults.go
  */
@@ -36,7 +35,7 @@ const FILE_MODE = 0o644
 
 const httpGet = filling<HTTPGetAction>({ path: '/', scheme: 'HTTP' })
 
-/** Amounts of resources; also those of a Pod as a whole. */
+/** Rounds container and Pod-level resource quantities. */
 export const resourceAmounts = filling<ResourceRequirements>({}, { limits: roundedAmounts, requests: roundedAmounts })
 
 const probe = filling<Probe>(
@@ -87,7 +86,7 @@ const projection = filling<VolumeProjection>(
 
 const claimTemplate = filling<PersistentVolumeClaimTemplate>({}, { spec: defaultClaimSpec })
 
-/** Of the kinds of storage that Pods and PersistentVolumes both name. */
+/** Defaults for the volume sources that Pods and PersistentVolumes share. */
 export const STORAGE = {
   hostPath: filling({ type: '' }),
   iscsi: filling({ iscsiInterface: 'default' }),
@@ -109,20 +108,20 @@ const volumeSource = filling<Volume>(
   },
 )
 
-/** A volume of no kind at all is an empty directory. */
+/** A volume without a source is an emptyDir. */
 const volume: Fill<Volume> = (value) => {
   for (const name in value) if (name !== 'name') return volumeSource(value)
   return { ...value, emptyDir: {} }
 }
 
-/** One account under two names: the old one follows the new. */
+/** Keeps the deprecated `serviceAccount` field in sync with `serviceAccountName`. */
 const serviceAccount: Fill<PodSpec> = (spec) => {
   const name = spec.serviceAccountName || spec.serviceAccount
   if (!name) return spec
   return withField(withField(spec, 'serviceAccountName', name), 'serviceAccount', name)
 }
 
-/** What a Pod and a template have in common. */
+/** The defaults shared by Pods and templates. */
 export const defaultPodSpec: Fill<PodSpec> = once(
   inTurn(
     serviceAccount,
@@ -146,13 +145,13 @@ export const defaultPodSpec: Fill<PodSpec> = once(
   ),
 )
 
-/** The template of a workload: `template: {}` has at least metadata. */
+/** A template always gets `metadata`. */
 export const defaultPodTemplate: Fill<PodTemplateSpec> = filling<PodTemplateSpec>(
   { metadata: {} },
   { spec: defaultPodSpec },
 )
 
-/** Who limits without requesting requests the limit. */
+/** A missing request defaults to the limit. */
 const requestsFromLimits: Fill<ResourceRequirements> = (resources) => {
   const { limits, requests } = resources
   if (!limits) return resources
@@ -163,7 +162,7 @@ const requestsFromLimits: Fill<ResourceRequirements> = (resources) => {
 
 const podContainer = once(filling<Container>({}, { resources: requestsFromLimits }))
 
-/** On the host's network a port of a container is a port of the host. */
+/** With `hostNetwork`, `hostPort` defaults to `containerPort`. */
 const hostPort = once(
   filling<Container>(
     {},
@@ -175,7 +174,7 @@ const hostPort = once(
 
 const hostPorts = filling<PodSpec>({}, { containers: every(hostPort), initContainers: every(hostPort) })
 
-/** What a Pod asks for as a whole follows from its containers where nobody says it, also after these were changed. */
+/** Defaults Pod-level resources from the containers. Also runs after the containers have changed. */
 export const withWhole = (spec: PodSpec): PodSpec => (spec.resources ? withResourcesOfAll(spec) : spec)
 
 const podOnly = inTurn<PodSpec>(

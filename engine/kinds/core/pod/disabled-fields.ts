@@ -1,5 +1,5 @@
 /**
- * Fields of features that are off by default in v1.36: what a Pod says there is dropped, as if it had not been said.
+ * Drops the Pod fields whose feature gates are off by default in v1.36.
  *
  * Upstream: pkg/api/pod/util.go (DropDisabledPodFields)
  */
@@ -20,7 +20,7 @@ import type {
 const projection: Fill<VolumeProjection> = (source) =>
   withField(withField(source, 'clusterTrustBundle', undefined), 'podCertificate', undefined)
 
-/** What every Pod has of its service account is one and the same. */
+/** Memoized, because all Pods share one service account token volume. */
 const projected = once(filling<NonNullable<Volume['projected']>>({}, { sources: every(projection) }))
 
 const volume = filling<Volume>({}, { projected })
@@ -29,14 +29,13 @@ const stopSignal: Fill<Lifecycle> = (lifecycle) => withField(lifecycle, 'stopSig
 
 const isEmpty = (value: object): boolean => Object.keys(value).length === 0
 
-/** A lifecycle that said nothing else is gone. */
+/** Removes a lifecycle that had only `stopSignal`. */
 const container: Fill<Container> = (value) => {
   if (value.lifecycle?.stopSignal === undefined) return value
   const lifecycle = stopSignal(value.lifecycle)
   return withField(value, 'lifecycle', isEmpty(lifecycle) ? undefined : lifecycle)
 }
 
-/** What a Pod's spec may say, and the template of a workload. */
 const specWithoutDisabled: Fill<PodSpec> = inTurn<PodSpec>(
   filling(
     {},
@@ -75,7 +74,6 @@ interface Workload {
   readonly spec?: { readonly template?: PodTemplateSpec }
 }
 
-/** For workloads of every kind. */
 export function workloadWithoutDisabled<T extends Workload>(object: T): T {
   const template = object.spec?.template
   const kept = template && templateWithoutDisabled(template)

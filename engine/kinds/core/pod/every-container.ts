@@ -1,4 +1,8 @@
-/** Looks at each container of a Pod, wherever it stands. Upstream: pkg/api/v1/pod/util.go (VisitContainersWithPath) */
+/**
+ * Visits a Pod's init, regular and ephemeral containers with their field paths.
+ *
+ * Upstream: pkg/api/v1/pod/util.go (VisitContainersWithPath)
+ */
 import type { Problem } from '../../../api/problem.ts'
 import type { Container, PodSpec } from '../../../api/types.generated.ts'
 

@@ -1,4 +1,8 @@
-/** By which fields Pods can be selected. Upstream: pkg/registry/core/pod/strategy.go (ToSelectableFields) */
+/**
+ * The field selectors that Pods support.
+ *
+ * Upstream: pkg/registry/core/pod/strategy.go (ToSelectableFields)
+ */
 import type { Pod } from '../../../api/types.generated.ts'
 
 export const podFields: Readonly<Record<string, (pod: Pod) => string>> = {
@@ -9,7 +13,7 @@ export const podFields: Readonly<Record<string, (pod: Pod) => string>> = {
   'spec.hostNetwork': ({ spec }) => String(spec?.hostNetwork ?? false),
   'status.phase': ({ status }) => status?.phase ?? '',
   'status.podIP': ({ status }) => status?.podIP ?? '',
-  // Known by name only.
+  // Accepted as a selector, but always empty.
   'status.podIPs': () => '',
   'status.nominatedNodeName': ({ status }) => status?.nominatedNodeName ?? '',
 }

@@ -1,5 +1,5 @@
 /**
- * How long a Pod that is deleted may take to end. One that never reached a machine, or has ended already, is gone at once.
+ * The grace period of a Pod deletion. An unscheduled or terminated Pod is deleted immediately.
  *
  * Upstream: pkg/registry/core/pod/strategy.go (CheckGracefulDelete)
  */

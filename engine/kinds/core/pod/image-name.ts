@@ -1,6 +1,6 @@
 /**
- * Names of images: `registry/repository:tag@digest`. A Pod that asks for `latest`, or for no tag, wants whatever is
- * newest and pulls every time; a name that is no name is found out later, by the kubelet.
+ * Parses image references (`registry/repository:tag@digest`) to default `imagePullPolicy`, which is Always for
+ * `latest`. Invalid references are reported later, by the kubelet.
  *
  * Upstream: pkg/util/parsers/parsers.go, github.com/distribution/reference
  */
@@ -17,7 +17,7 @@ export interface ImageName {
   readonly digest: string
 }
 
-/** The parts of an image's name; undefined when it is not one. The tag is `latest` when neither tag nor digest is said. */
+/** Returns undefined for an invalid reference. Without a tag or digest, the tag is `latest`. */
 export function parseImageName(image: string): ImageName | undefined {
   const match = REFERENCE.exec(image)
   if (!match || /^[a-f0-9]{64}$/.test(image)) return undefined

@@ -1,4 +1,7 @@
-/** A Pod's spec as the server holds it inside: what concerns the host's namespaces stands in the security context there. */
+/**
+ * Converts a PodSpec to upstream's internal type, which errors quote. There, the host namespace fields are part of the
+ * security context.
+ */
 import type { PodSpec, PodTemplateSpec } from '../../../api/types.generated.ts'
 import { asWritten, internalForm } from '../../../api/validate/internal-form.ts'
 
@@ -14,7 +17,7 @@ const GO: Readonly<Record<string, string>> = {
   hostUsers: 'HostUsers',
 }
 
-/** The template of a workload: its metadata is embedded. */
+/** In the internal template type, ObjectMeta is embedded. */
 export const internalTemplate = ({ metadata = {}, spec = {} as PodSpec }: PodTemplateSpec): object => ({
   ...asWritten('meta.v1.ObjectMeta', metadata),
   Spec: internalPodSpec(spec),

@@ -1,6 +1,5 @@
 /**
- * A Pod is some containers that live and die together on one machine, with one address and some volumes between them. It is the only
- * thing in Kubernetes that runs; all the rest decides which Pods there are and where.
+ * The Pod kind: containers that run together on one node and share an IP address and volumes.
  *
  * Upstream: pkg/registry/core/pod, pkg/apis/core/{v1/defaults.go,validation}
  */

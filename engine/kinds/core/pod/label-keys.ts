@@ -16,7 +16,7 @@ import type {
 
 type Labels = Readonly<Record<string, string>>
 
-/** "Like me in these labels", said with the labels that I have. Keys that I do not have say nothing. */
+/** Turns label keys into requirements on the Pod's own values. Keys that the Pod lacks are ignored. */
 function expressions(keys: readonly string[] | undefined, operator: 'In' | 'NotIn', labels: Labels) {
   return (keys ?? [])
     .filter((key) => labels[key] !== undefined)
@@ -41,7 +41,7 @@ const withKeys =
     return withField(term, 'labelSelector', { ...term.labelSelector, matchExpressions } as T['labelSelector'])
   }
 
-/** The wishes of a Pod with these labels, with expressions in place of keys. */
+/** Merges `matchLabelKeys` and `mismatchLabelKeys` into the selectors of affinity terms and spread constraints. */
 export function withLabelKeys(spec: PodSpec, labels: Labels): PodSpec {
   const term: Fill<PodAffinityTerm> = withKeys(labels)
   const ofPods = filling<NonNullable<Affinity['podAffinity'] & Affinity['podAntiAffinity']>>(

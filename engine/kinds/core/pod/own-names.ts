@@ -1,9 +1,9 @@
 /**
- * What every Pod has for itself although it says nothing about it: the name of the volume with its token, and the ids of its containers
- * before they are restarted. They follow from the Pod's uid, so they are left out where Pods are stored, and those of a template share what
- * is said of their containers and volumes. Neither are addresses stored as lists of one. Whoever looks is told.
+ * Per-Pod values that are derived on read instead of stored: the name of the service account token volume, the IDs of
+ * first-run containers, and single-entry IP lists. Omitting them lets the Pods of one template share their spec and
+ * container statuses in the store.
  *
- * Upstream: plugin/pkg/admission/serviceaccount, containerd's pkg/util/id.go, which draw them
+ * Upstream: plugin/pkg/admission/serviceaccount and containerd's pkg/util/id.go, which generate the names randomly
  */
 import { equalJson } from '../../../api/equal.ts'
 import type { Container, ContainerStatus, Pod, PodStatus } from '../../../api/types.generated.ts'
@@ -11,21 +11,21 @@ import { type Draw, draw, randomSuffix } from '../../../std/draw.ts'
 import { hexId } from '../../../std/hex-id.ts'
 import { uidOnMachine } from './pod-state.ts'
 
-/** How the volume is called in the store. Nobody else's can be: names end with a letter or a digit. */
+/** The stored placeholder for the token volume. It cannot collide, because valid names do not end with a dash. */
 export const UNNAMED_VOLUME = 'kube-api-access-'
 
-/** How the store names the first container of its name in a Pod. */
+/** The stored placeholder for the ID of a container that has not restarted. */
 export const FIRST_CONTAINER = 'containerd://'
 
 const plainly: Draw = (...purpose) => draw(0, ...purpose)
 
 export const firstContainerId = (uid: string, container: string): string => hexId(plainly, 'container', uid, container)
 
-/** The runtime's id of a container of which a status tells. */
+/** The runtime ID for a `containerID` in a stored status. */
 export const containerIdIn = (pod: Pod, container: string, told: string): string =>
   told === FIRST_CONTAINER ? firstContainerId(uidOnMachine(pod), container) : told.slice(FIRST_CONTAINER.length)
 
-/** Containers of a Pod have different names, whatever they are for. */
+/** Container names are unique across init, regular and ephemeral containers. */
 export const statusOfContainer = (
   { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] }: PodStatus,
   container: string,
@@ -54,14 +54,14 @@ const renamed = <T extends Named>(list: readonly T[], from: string, to: string):
 
 type Told = Pick<Container & ContainerStatus, 'name' | 'volumeMounts' | 'containerID'>
 
-/** A container, or what a status tells of one. */
+/** Renames within a container or a container status. */
 const retold = (one: Told, from: OwnNames, to: OwnNames): Told => ({
   ...one,
   ...(one.volumeMounts && { volumeMounts: renamed<Named>(one.volumeMounts, from.volume, to.volume) as [] }),
   ...(one.containerID === from.firstContainer(one.name) && { containerID: to.firstContainer(one.name) }),
 })
 
-/** Lists of containers have such names in a spec and in a status. */
+/** Matches the container lists of a spec or status. */
 const OF_CONTAINERS = /[cC]ontainer(s|Statuses)$/
 
 const withNames = <T extends object>(part: T, from: OwnNames, to: OwnNames): T =>
@@ -73,7 +73,10 @@ const withNames = <T extends object>(part: T, from: OwnNames, to: OwnNames): T =
     }),
   ) as T
 
-/** Addresses are told alone and in lists, and stored alone. An empty list says that somebody told an address alone. */
+/**
+ * The store omits an IP list that only repeats the single IP. An empty list records that the client sent only the
+ * single field.
+ */
 const LISTS: Readonly<Record<string, 'hostIPs' | 'podIPs'>> = { hostIP: 'hostIPs', podIP: 'podIPs' }
 
 export function withLists(pod: Pod): Pod {

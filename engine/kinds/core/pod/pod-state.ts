@@ -1,6 +1,5 @@
 /**
- * What controllers want to know of a Pod: is it still running for me, is it ready, since when, and when will it count as
- * available.
+ * The Pod type that controllers use, with predicates for active, terminal, ready and available Pods.
  *
  * Upstream: pkg/api/v1/pod/util.go, pkg/controller/controller_utils.go
  */
@@ -71,23 +70,21 @@ interface WithPhase {
   readonly status?: { readonly phase?: string }
 }
 
-/** No other phase follows. */
 export const isTerminalPhase = (phase: string | undefined): boolean => phase === 'Succeeded' || phase === 'Failed'
 
-/** Its containers have ended for good. */
 export const isPodTerminal = ({ status }: WithPhase): boolean => isTerminalPhase(status?.phase)
 
-/** On Pods that only show what a kubelet runs from a file: its id there. */
+/** The annotation of a mirror Pod, which holds the static Pod's UID. */
 export const MIRROR = 'kubernetes.io/config.mirror'
 
-/** The id under which a Pod's machine knows it. */
+/** The UID by which the kubelet knows the Pod. */
 export const uidOnMachine = ({ metadata }: KubeObject): string => metadata.annotations?.[MIRROR] ?? metadata.uid
 
-/** Counts as one of the replicas. */
+/** Whether the Pod counts as a replica. */
 export const isPodActive = (pod: WithPhase & Pick<KubeObject, 'metadata'>): boolean =>
   pod.metadata.deletionTimestamp === undefined && !isPodTerminal(pod)
 
-/** Was told to stop and has not yet. */
+/** Marked for deletion and still running. */
 export const isPodTerminating = (pod: Pod): boolean =>
   pod.metadata.deletionTimestamp !== undefined && !isPodTerminal(pod)
 
@@ -98,7 +95,7 @@ export function readySince(pod: Pod): Millis | undefined {
   return instantOf(ready.lastTransitionTime)
 }
 
-/** How long until a ready Pod has been so for `minReadySeconds`: 0 when it has; undefined when it is not ready. */
+/** The time until the Pod has been ready for `minReadySeconds`: 0 if it is available, undefined if it is not ready. */
 export function availableIn(pod: Pod, minReadySeconds: number, now: Millis): Millis | undefined {
   if (!isPodReady(pod)) return undefined
   if (minReadySeconds === 0) return 0

@@ -1,5 +1,5 @@
 /**
- * Ports of a Pod that say the same thing twice. They are counted over all its containers, because all share one address.
+ * API warnings for duplicate container ports. They are compared across containers, which share one IP address.
  *
  * Upstream: pkg/api/pod/warnings.go (warningsForPodSpecAndMeta)
  */
@@ -11,7 +11,7 @@ interface SeenPort {
   readonly path: string
 }
 
-/** What was met so far. Local to one look at a Pod. */
+/** The ports seen so far in one Pod. */
 export interface SeenPorts {
   readonly all: SeenPort[]
   readonly byName: Map<string, string>
@@ -19,11 +19,11 @@ export interface SeenPorts {
 
 export const noPorts = (): SeenPorts => ({ all: [], byName: new Map() })
 
-/** `{Name: HostPort:0 …}`: Go's own way of printing a struct. */
+/** Formats a port as Go's `%+v` does. */
 const portText = ({ name = '', hostPort = 0, containerPort, protocol, hostIP = '' }: ContainerPort): string =>
   `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`
 
-/** How two ports of one number and protocol stand to each other; not at all when they have different ports of the host. */
+/** How two ports with the same number and protocol conflict; undefined if their host ports differ. */
 function likeness(one: ContainerPort, other: ContainerPort): string | undefined {
   const [port, otherPort] = [one.hostPort ?? 0, other.hostPort ?? 0]
   const [address, otherAddress] = [one.hostIP ?? '', other.hostIP ?? '']

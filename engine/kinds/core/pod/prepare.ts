@@ -1,6 +1,6 @@
 /**
- * What the server makes of a Pod before it looks at it closely: a new one is Pending, of a class of service that follows from what it
- * asks for; an old one changes through several narrow doors.
+ * The Pod registry strategy. A new Pod gets the Pending phase and its QoS class; an update can change only the fields
+ * of its subresource.
  *
  * Upstream: pkg/registry/core/pod/strategy.go, pkg/api/pod/util.go
  */
@@ -14,30 +14,30 @@ import { withLabelKeys as expandLabelKeys } from './label-keys.ts'
 import { type QualityOfService, qualityOfService } from './quality-of-service.ts'
 import { throughEphemeral, throughResize } from './subresource-updates.ts'
 
-/** Keys of labels become expressions once, when the Pod is born: its labels may change later, its wishes not. */
+/** `matchLabelKeys` are resolved once, on create, so later label changes do not affect them. */
 const withLabelKeys = (spec: PodSpec, labels: Pod['metadata']['labels']): PodSpec =>
   labels && (spec.affinity || spec.topologySpreadConstraints) ? expandLabelKeys(spec, labels) : spec
 
-/** What few Pods say in annotations is kept in their fields. */
+/** Copies AppArmor annotations to fields. */
 export const withProfiles = (pod: Pod): Pod =>
   Object.keys(pod.metadata.annotations ?? {}).some((name) => name.startsWith('container.apparmor'))
     ? withAppArmor(pod)
     : pod
 
-/** All new Pods of a class share their status. */
+/** All new Pods of a QoS class share one status object. */
 const FRESH: Readonly<Record<QualityOfService, PodStatus>> = {
   Guaranteed: { phase: 'Pending', qosClass: 'Guaranteed' },
   Burstable: { phase: 'Pending', qosClass: 'Burstable' },
   BestEffort: { phase: 'Pending', qosClass: 'BestEffort' },
 }
 
-/** Less than no grace is a second. */
+/** A negative grace period becomes one second. */
 const withGrace = (spec: PodSpec): PodSpec =>
   spec.terminationGracePeriodSeconds! < 0 ? { ...spec, terminationGracePeriodSeconds: 1 } : spec
 
 type Condition = NonNullable<PodStatus['conditions']>[number]
 
-/** Someone has to open the gates before the scheduler looks at the Pod. */
+/** The scheduler ignores the Pod until its scheduling gates are removed. */
 export const behindGates = (status: PodStatus, now: Millis): PodStatus => {
   const condition = {
     type: 'PodScheduled',
@@ -57,7 +57,7 @@ export function preparePodCreate(pod: Pod, { now }: Pick<KindContext, 'now'>): P
   return withField(withField(pod, 'spec', spec), 'status', status)
 }
 
-/** Through the door of the status, owners stay too: kubelets once wrote them wrongly. */
+/** A status update cannot change ownerReferences either, because old kubelets corrupted them. */
 const throughStatus = (pod: Pod, old: Pod): Pod => ({
   ...withField(pod, 'spec', old.spec),
   metadata: withField(pod.metadata, 'ownerReferences', old.metadata.ownerReferences),
@@ -75,7 +75,7 @@ const DOORS: Readonly<Record<string, Door>> = {
   ephemeralcontainers: (pod, old) => throughEphemeral(pod, old),
 }
 
-/** What a door does not lead to stays as it was. */
+/** Resets the fields that the subresource cannot change. */
 export function preparePodUpdate(pod: Pod, old: Pod, subresource: string): Pod {
   const door = DOORS[subresource]
   if (door) return door(pod, old)

@@ -1,6 +1,6 @@
 /**
- * Who has to go first when a machine runs out of memory: those who promised nothing (BestEffort), then those who promised
- * less than they may take (Burstable), last those who take what they asked for (Guaranteed).
+ * A Pod's quality of service (QoS) class: BestEffort without CPU or memory requests and limits, Guaranteed if requests
+ * equal limits everywhere, and Burstable otherwise.
  *
  * Upstream: pkg/apis/core/helper/qos/qos.go
  */
@@ -29,7 +29,7 @@ const takesWhatItAsks = ({ requests, limits }: ResourceRequirements): boolean =>
       asks(limits, name) && (requests?.[name] === undefined || compareAmounts(requests[name]!, limits![name]!) === 0),
   )
 
-/** Resources of the Pod as a whole decide alone; else every container has to agree. */
+/** Pod-level resources take precedence over those of the containers. */
 function claimsOf({ resources, containers, initContainers }: PodSpec): readonly ResourceRequirements[] {
   if (resources) return [resources]
   return [...(initContainers ?? []), ...(containers ?? [])].map((container) => container.resources ?? {})
@@ -40,7 +40,7 @@ function classOf(claims: readonly ResourceRequirements[]): QualityOfService {
   return claims.every(takesWhatItAsks) ? 'Guaranteed' : 'Burstable'
 }
 
-/** Most Pods have one container, and what it claims is the same object in all Pods of a template. */
+/** Fast path for single-container Pods, whose resources are shared by all Pods of a template. */
 const classOfOne = remembered((claim: ResourceRequirements) => classOf([claim]))
 
 export function qualityOfService({ spec }: Pod): QualityOfService {

@@ -1,6 +1,5 @@
 /**
- * What a Pod asks for as a whole, beside what its containers ask for. Who says a part of it gets the rest from the containers, and from
- * the limits.
+ * Defaults for Pod-level resources. Missing values come from the containers' aggregate, then from the Pod's limits.
  *
  * Upstream: pkg/apis/core/v1/defaults.go (SetDefaults_Pod)
  */

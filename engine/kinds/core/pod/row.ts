@@ -1,7 +1,6 @@
 /**
- * One line of `kubectl get pods`: the few words into which a Pod's whole state is squeezed. Which of several true
- * things wins the STATUS column is the art of it: an unfinished init container before any other, the last
- * container with something to complain about before the first, and a deletion before everything.
+ * The table columns of `kubectl get pods`. For STATUS, deletion takes precedence, then an unfinished init container,
+ * then the first container with a waiting or terminated reason.
  *
  * Upstream: pkg/printers/internalversion/printers.go (printPod)
  */
@@ -30,7 +29,7 @@ interface Tally {
   readonly last: Millis | undefined
 }
 
-/** Restarts of some containers, and when the latest of them ended before it was started again. */
+/** The total restart count and the time of the last termination before a restart. */
 function restartsOf(statuses: readonly ContainerStatus[]): Tally {
   let count = 0
   let last: Millis | undefined
@@ -51,14 +50,14 @@ export const isSidecar = ({ restartPolicy }: Container): boolean => restartPolic
 const holds = ({ status }: Pod, type: string): boolean =>
   status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false
 
-/** How a container ended: its reason, or the number behind it. */
+/** A terminated container's reason, signal or exit code. */
 function endText({ state }: ContainerStatus): string | undefined {
   const ended = state?.terminated
   if (!ended) return undefined
   return ended.reason || (ended.signal ? `Signal:${ended.signal}` : `ExitCode:${ended.exitCode}`)
 }
 
-/** What holds an init container up, or undefined when it is done, or runs beside the Pod as a sidecar should. */
+/** The `Init:` status of an init container; undefined if it succeeded or is a started sidecar. */
 function initTrouble(status: ContainerStatus, sidecar: boolean, progress: string): string | undefined {
   if (status.state?.terminated?.exitCode === 0) return undefined
   if (sidecar && status.started) return undefined
@@ -72,7 +71,7 @@ interface Progress {
   readonly restarts: Tally
 }
 
-/** Init containers, up to the first that is not done. */
+/** Scans init containers up to the first unfinished one. */
 function initProgress(pod: Pod, sidecars: ReadonlySet<string>): Progress | { readonly ready: number } {
   const statuses = pod.status?.initContainerStatuses ?? []
   let ready = 0
@@ -94,7 +93,7 @@ function reasonBefore(pod: Pod): string {
 
 const isServing = ({ ready, state }: ContainerStatus): boolean => ready && state?.running !== undefined
 
-/** The containers proper: the first with something to say gives the reason. */
+/** The first regular container with a reason determines the status. */
 function mainReason(pod: Pod, before: string): string {
   const statuses = pod.status?.containerStatuses ?? []
   let reason = before
@@ -116,7 +115,6 @@ function progressOf(pod: Pod): Progress {
   }
 }
 
-/** The STATUS column. */
 function statusText(pod: Pod, reason: string): string {
   if (pod.metadata.deletionTimestamp === undefined) return reason
   if (pod.status?.reason === 'NodeLost') return 'Unknown'
@@ -130,7 +128,7 @@ function gatesText(pod: Pod): string {
     : `${gates.filter(({ conditionType }) => holds(pod, conditionType)).length}/${gates.length}`
 }
 
-/** The word in the STATUS column; `describe` and the pictures show it too. */
+/** The STATUS column, also used by `describe` and the website. */
 export const podStatusText = (pod: Pod): string => statusText(pod, progressOf(pod).reason)
 
 export function podRow(pod: Pod, nowUnix: Millis): readonly Cell[] {

@@ -1,15 +1,15 @@
-/** What the checks of one container need to know of the Pod around it. */
+/** The Pod-level information that container validation needs. */
 import type { PodSpec, Volume } from '../../../api/types.generated.ts'
 
 export interface SpecContext {
-  /** A Pod itself, not the template of one. */
+  /** False for a Pod template. */
   readonly isPod: boolean
   readonly podName: string | undefined
   readonly spec: PodSpec
   readonly gracePeriod: number | undefined
   readonly restartPolicy: string
   readonly hostUsers: boolean
-  /** The volumes that are fine: the others have been complained about, and are not there for mounts. */
+  /** Only the valid volumes. A mount of an invalid one is reported as not found. */
   readonly volumes: ReadonlyMap<string, Volume>
   readonly claimNames: ReadonlySet<string>
 }

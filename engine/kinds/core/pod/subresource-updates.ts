@@ -18,13 +18,13 @@ const withNewSizes = (old: Containers, now: Containers = []): Containers =>
     return withField(withField(container, 'resources', resources), 'resizePolicy', resizePolicy)
   })
 
-/** Of all else that was sent, it is remembered who sent it. */
+/** Keeps the old Pod, except for `managedFields`. */
 const withOwners = (old: Pod, { metadata }: Pod): Pod => ({
   ...old,
   metadata: withField(old.metadata, 'managedFields', metadata.managedFields),
 })
 
-/** Containers that do not match are left for the validation to refuse. */
+/** Mismatched containers are left for validation to reject. */
 export function throughResize(pod: Pod, old: Pod): Pod {
   const [now, before] = [pod.spec, old.spec]
   if (!now || !before) return pod

@@ -1,7 +1,8 @@
 /**
- * Where a Pod wants to be and where it will not go: node selectors, affinities, tolerations, spreading.
+ * Validation of scheduling constraints: node selectors, affinity, tolerations and topology spread.
  *
- * Upstream: pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations, validateTopologySpreadConstraints)
+ * Upstream: pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations,
+ * validateTopologySpreadConstraints)
  */
 import type { Problem } from '../../../api/problem.ts'
 import type {
@@ -38,7 +39,7 @@ const VALUES_FOR: Readonly<Record<string, (count: number, path: string) => reado
 const unknownOperator = (operator: string | undefined, path: string): Problem =>
   invalid(`${path}.operator`, operator ?? '', 'not a valid selector operator')
 
-/** Values of labels that no label can have are let pass where a node is only preferred. */
+/** Invalid label values are allowed in preferred terms. */
 const labelRequirement =
   (strict: boolean): Check<NodeSelectorRequirement> =>
   ({ key = '', operator, values = [] }, path) => [
@@ -47,7 +48,7 @@ const labelRequirement =
     ...(strict ? each(labelText)(values, `${path}.values`) : FINE),
   ]
 
-/** The only field of a node that can be selected by is its name. */
+/** `metadata.name` is the only selectable node field. */
 const fieldRequirement: Check<NodeSelectorRequirement> = ({ key = '', operator, values = [] }, path) => {
   const single = "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"
   const count = operator === 'In' || operator === 'NotIn'
@@ -96,7 +97,9 @@ function labelKeys(keys: readonly string[], selector: LabelSelector | undefined,
     : [forbidden(path, 'must not be specified when labelSelector is not set')]
 }
 
-/** A key of matchLabelKeys has been turned into an expression before: twice means that the author said it too. */
+/**
+ * `matchLabelKeys` were already merged into the selector, so a repeated key means that the user specified it in both.
+ */
 const keysSaidTwice: Check<Pick<PodAffinityTerm, 'labelSelector' | 'matchLabelKeys'>> = (term, path) => {
   const { labelSelector: selector, matchLabelKeys = [] } = term
   const seen = new Set(Object.keys(selector?.matchLabels ?? {}))
@@ -183,7 +186,7 @@ const toleration: Check<Toleration> = (value, path) => {
 
 export const tolerations = each(toleration)
 
-/** A taint of a node, but for being there twice. */
+/** Validates one taint; the caller checks for duplicates. */
 export const taint: Check<Taint> = ({ key = '', value = '', effect = '' }, path) => {
   const details = labelValue(value)
   return [
@@ -227,7 +230,7 @@ const spreadRest = all<TopologySpreadConstraint>(
   at('labelSelector', labelSelector),
 )
 
-/** Each pair of key and action once; the earlier of two is the one complained about. */
+/** Constraints must be unique by `topologyKey` and `whenUnsatisfiable`. The earlier duplicate is reported. */
 export const spreadConstraints: Check<readonly TopologySpreadConstraint[]> = (list, path) =>
   list.flatMap((constraint, index) => {
     const at = `${path}[${index}]`

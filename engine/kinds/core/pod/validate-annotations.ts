@@ -1,8 +1,10 @@
 /**
- * What Pods once said in annotations, before there were fields for it.
+ * Validation of special Pod annotations: mirror Pod, deletion cost, and the deprecated seccomp and AppArmor
+ * annotations.
  *
- * Upstream: pkg/apis/core/validation/validation.go (ValidatePodSpecificAnnotations, validateSeccompAnnotationsAndFields)
- * Left out: tolerations in an annotation, which nobody reads any more.
+ * Upstream: pkg/apis/core/validation/validation.go (ValidatePodSpecificAnnotations,
+ * validateSeccompAnnotationsAndFields)
+ * Left out: the obsolete tolerations annotation.
  */
 import type { Problem } from '../../../api/problem.ts'
 import type { PodSpec, SeccompProfile } from '../../../api/types.generated.ts'
@@ -78,7 +80,7 @@ interface Profile {
   readonly localhostProfile?: string
 }
 
-/** The annotation's spelling of a profile. */
+/** The annotation values for each profile type. */
 const SPELLINGS: Readonly<Record<string, readonly string[]>> = {
   Unconfined: ['unconfined'],
   RuntimeDefault: ['runtime/default', 'docker/default'],
@@ -99,7 +101,7 @@ function matches(annotation: string, profile: Profile, path: string, what: strin
 const said = (annotations: Annotations, key: string, profile: Profile | undefined, path: string, what: string) =>
   profile && annotations[key] !== undefined ? matches(annotations[key]!, profile, path, what) : FINE
 
-/** Who says a thing twice must say the same. */
+/** If both an annotation and a field are set, they must match. */
 export function annotationsMatchFields(
   annotations: Annotations | undefined,
   spec: PodSpec,

@@ -1,7 +1,8 @@
 /**
- * One container of a Pod, of whatever sort.
+ * Validation of regular, init and ephemeral containers.
  *
- * Upstream: pkg/apis/core/validation/validation.go (validateContainerCommon, validateContainers, validateInitContainers)
+ * Upstream: pkg/apis/core/validation/validation.go (validateContainerCommon, validateContainers,
+ * validateInitContainers)
  */
 import type { Problem } from '../../../api/problem.ts'
 import type {
@@ -37,7 +38,7 @@ const portNumbers = all<ContainerPort>(
   need('protocol', oneOf(...PROTOCOLS)),
 )
 
-/** A name that is wrong does not take the place of a right one. */
+/** Only valid port names are checked for duplicates. */
 const ports: Check<readonly ContainerPort[]> = (list, path) => {
   const taken = new Set<string>()
   return list.flatMap((port, index) => {
@@ -58,7 +59,7 @@ const said = (value: string | undefined, supported: readonly string[], path: str
   return supported.includes(value) ? FINE : [notSupported(path, value, supported)]
 }
 
-/** Upstream complains about the list. */
+/** Upstream reports these errors on the list, not on the item. */
 const resizePolicy =
   ({ restartPolicy: ofPod }: SpecContext): Check<readonly ContainerResizePolicy[]> =>
   (list, path) => {
@@ -76,7 +77,7 @@ const resizePolicy =
     })
   }
 
-/** What every sort of container must say, in upstream's order. */
+/** The checks for all container types, in upstream's order. */
 const common = (context: SpecContext): Check<Container> =>
   all<Container>(
     need('name', like(dnsLabel)),
@@ -119,14 +120,14 @@ const restartRules: Check<Container> = ({ restartPolicy, restartPolicyRules: rul
 
 const RESTART_POLICIES = ['Always', 'Never', 'OnFailure']
 
-/** A container may restart by rules of its own. */
+/** A container-level restart policy and its rules. */
 const ownRestart: Check<Container> = all<Container>(at('restartPolicy', oneOf(...RESTART_POLICIES)), restartRules)
 
-/** Of a container that only prepares the way nothing more is said once its policy is missing. */
+/** For an init container without `restartPolicy`, only the first error is reported. */
 const initRestart: Check<Container> = (container, path) =>
   ownRestart(container, path).slice(0, container.restartPolicy === undefined ? 1 : undefined)
 
-/** Two containers that stay cannot have one port of the host. */
+/** Host ports must be unique among containers that run at the same time. */
 function hostPortsOnce(containers: readonly Container[], path: string): readonly Problem[] {
   const taken = new Set<string>()
   return containers.flatMap((container, index) =>
@@ -178,7 +179,7 @@ export function initContainers(context: SpecContext, path: string): readonly Pro
   })
 }
 
-/** What a container that was put in to look around may not say. */
+/** The fields that an ephemeral container cannot set. */
 const NOT_OF_EPHEMERAL = [
   'ports',
   'resources',
@@ -229,11 +230,11 @@ export function ephemeralContainers(context: SpecContext, path: string): readonl
   })
 }
 
-/** Templates may have spaces around an image's name: some programs write them there as a mark. Pods may not. */
+/** Templates may have whitespace around the image, which some tools use as a placeholder. Pods may not. */
 export const trimmedImage: Check<Container> = ({ image = '' }, path) =>
   image.trim() === image ? FINE : [invalid(`${path}.image`, image, 'must not have leading or trailing whitespace')]
 
-/** On the host's network the port of a container is the port of the host. */
+/** With `hostNetwork`, `hostPort` must equal `containerPort`. */
 export function hostNetworkPorts({ hostNetwork, containers: list }: PodSpec, isPod: boolean, path: string) {
   if (!hostNetwork) return FINE
   return (list ?? []).flatMap((container, index) =>

@@ -1,5 +1,5 @@
 /**
- * Variables of a container: said outright, or taken from ConfigMaps, Secrets, files and the Pod itself.
+ * Validation of a container's `env` and `envFrom`, including the downward API.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateEnv, ValidateEnvFrom)
  */
@@ -25,7 +25,7 @@ import { noBacksteps } from '../../../api/validate/paths.ts'
 import { invalid, notFound, notSupported, required } from '../../../api/validate/problems.ts'
 import { everyContainer } from './every-container.ts'
 
-/** Fields of a Pod that its containers may be told. */
+/** The downward API fields allowed in environment variables. */
 const IN_ENV = [
   'metadata.name',
   'metadata.namespace',
@@ -40,7 +40,7 @@ const IN_ENV = [
 
 const IN_FILES = ['metadata.annotations', 'metadata.labels', 'metadata.name', 'metadata.namespace', 'metadata.uid']
 
-/** What the downward API knows at all; which of it is allowed depends on the place. */
+/** All downward API fields. Environment variables and volumes each allow a subset. */
 const KNOWN: ReadonlySet<string> = new Set([
   ...IN_ENV,
   ...IN_FILES,
@@ -141,14 +141,13 @@ const keySelector = all<KeySelector>(
   need('key', like(configMapKey)),
 )
 
-/** A variable may come from a file in a volume that only lasts as long as the Pod. */
 const fileKey = all<FileKeySelector>(
   need('key', like(envVarName)),
   need('volumeName', like(dnsLabel)),
   need('path', noBacksteps),
 )
 
-/** A file of variables lies in an empty directory of the same Pod. */
+/** The volume of a `fileKeyRef` must be an emptyDir of the same Pod. */
 export const filesOfVariables: Check<PodSpec> = (spec, path) =>
   everyContainer(spec, path, ({ env }, at) =>
     itemsOf(env).flatMap(({ valueFrom }, index) => {
@@ -163,7 +162,7 @@ export const filesOfVariables: Check<PodSpec> = (spec, path) =>
 
 type Sources = readonly (readonly [name: string, check: Check<never>])[]
 
-/** Everything that is there is checked; how many there were is counted. */
+/** Validates and counts the sources that are set. */
 function checkSources(value: object, path: string, sources: Sources) {
   let count = 0
   let problems = FINE
@@ -212,7 +211,7 @@ const SETS: Sources = [
   ['secretRef', referenced],
 ]
 
-/** Upstream complains about the list, not about the item. */
+/** Upstream reports the error on the list, not on the item. */
 const envFrom =
   (listPath: string): Check<EnvFromSource> =>
   (value, path) => {

@@ -1,5 +1,5 @@
 /**
- * Containers that are put into a running Pod to look around: they may come, and then neither change nor go.
+ * Validation of the ephemeralcontainers subresource: containers can be added, but not changed or removed.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodEphemeralContainersUpdate)
  */

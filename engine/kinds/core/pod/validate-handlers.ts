@@ -1,5 +1,5 @@
 /**
- * Probes and hooks: the ways in which a container is asked how it is, or told what comes.
+ * Validation of probes and lifecycle hooks.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateProbe, validateLifecycle)
  */
@@ -47,7 +47,7 @@ const PROBE_HANDLERS: Handlers = { exec, httpGet, tcpSocket, grpc }
 
 const hookHandlers = (context: SpecContext): Handlers => ({ exec, httpGet, tcpSocket, sleep: sleep(context) })
 
-/** Exactly one of several ways: the first that is there is checked, the others are too many. */
+/** Requires exactly one handler. The first is validated, and any others are rejected. */
 export const oneHandler =
   (handlers: Handlers): Check<object> =>
   (value, path) => {
@@ -85,7 +85,7 @@ const lifecycle = (context: SpecContext): Check<Lifecycle> => {
   return all<Lifecycle>(at('postStart', hook), at('preStop', hook))
 }
 
-/** Hooks and probes of a container that stays. */
+/** For regular containers and sidecars. */
 export const hooksAndProbes = (context: SpecContext): Check<Container> =>
   all<Container>(
     at('lifecycle', lifecycle(context)),
@@ -94,7 +94,7 @@ export const hooksAndProbes = (context: SpecContext): Check<Container> =>
     at('startupProbe', all(probe, once)),
   )
 
-/** An init container ends, so there is nothing to probe. */
+/** An init container that is not a sidecar cannot have hooks or probes. */
 export const noHooksNorProbes: Check<Container> = (container, path) =>
   (['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const)
     .filter((name) => container[name] !== undefined)

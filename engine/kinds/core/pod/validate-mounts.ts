@@ -1,5 +1,5 @@
 /**
- * Where a container sees the Pod's volumes: as directories, or as raw devices.
+ * Validation of a container's `volumeMounts` and `volumeDevices`.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateVolumeMounts, ValidateVolumeDevices)
  */
@@ -12,7 +12,7 @@ import type { SpecContext } from './spec-context.ts'
 
 const PROPAGATIONS = ['Bidirectional', 'HostToContainer', 'None']
 
-/** Upstream names the list, not the item, in what concerns sub-paths, propagation and read-only. */
+/** Upstream reports subPath, propagation and read-only errors on the list, not on the item. */
 function propagation({ mountPropagation: mode }: VolumeMount, container: Container, path: string): readonly Problem[] {
   if (mode === undefined) return FINE
   if (!PROPAGATIONS.includes(mode)) return [notSupported(path, mode, PROPAGATIONS)]

@@ -1,5 +1,5 @@
 /**
- * A Pod that is given more or less while it runs: processor and memory of its containers, and nothing else.
+ * Validation of in-place Pod resize, which can change only the CPU and memory of containers.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodResize)
  */
@@ -17,7 +17,7 @@ const NO_SPEC: PodSpec = { containers: [] }
 
 type Amounts = Readonly<Record<string, string>>
 
-/** Kinds of Pod that stay as large as they are. */
+/** Static Pods and Windows Pods cannot be resized. */
 function never({ metadata, spec = NO_SPEC }: Pod): Problem | undefined {
   if (metadata.annotations?.[MIRROR] !== undefined) return forbidden('', 'static pods cannot be resized')
   return spec.os?.name === 'windows' ? forbidden('', 'windows pods cannot be resized') : undefined
@@ -41,7 +41,7 @@ const removals = (
 
 const RESIZABLE = ['cpu', 'memory']
 
-/** The amounts with processor and memory put back to what they were. */
+/** The resource list with CPU and memory reset to their old values. */
 function amountsBefore(now: Amounts | undefined, before: Amounts | undefined): Amounts | undefined {
   const others = Object.entries(now ?? {}).filter(([name]) => !RESIZABLE.includes(name))
   const restored = Object.entries(before ?? {}).filter(([name]) => RESIZABLE.includes(name))
@@ -90,7 +90,7 @@ function anyChange(spec: PodSpec, old: PodSpec): readonly Problem[] {
 
 const COUNTED = ['containers', 'initContainers'] as const
 
-/** None may come or go. */
+/** Containers cannot be added or removed. */
 const otherCount = (spec: PodSpec, old: PodSpec): readonly Problem[] =>
   COUNTED.filter((list) => (spec[list]?.length ?? 0) !== (old[list]?.length ?? 0)).map((list) =>
     forbidden(`spec.${list}`, 'containers may not be added or removed on resize'),
@@ -98,7 +98,7 @@ const otherCount = (spec: PodSpec, old: PodSpec): readonly Problem[] =>
 
 const RENAMED = 'containers may not be renamed or reordered on resize'
 
-/** Containers are compared one by one, so they must be the same ones. */
+/** Containers are compared by position, so names and order must match. */
 function sameContainers(spec: PodSpec, old: PodSpec): readonly Problem[] {
   return COUNTED.flatMap((list) =>
     (spec[list] ?? []).flatMap(({ name }, index) =>

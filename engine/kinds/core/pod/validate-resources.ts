@@ -1,5 +1,5 @@
 /**
- * What a container, or the Pod as a whole, asks for and may use at most.
+ * Validation of resource requests and limits, for containers and at Pod level.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateResourceRequirements)
  */
@@ -32,7 +32,7 @@ function hugePages(name: string, amount: string, path: string): readonly Problem
 const amountAlone = (check: Check<string>, name: string, amount: string, path: string): readonly Problem[] =>
   join(check(name, path), resourceQuantity(name)(amount, path))
 
-/** A request may not exceed the limit; of what cannot be shared it must be the limit. */
+/** A request cannot exceed its limit, and must equal it for resources that cannot be overcommitted. */
 function withinLimit(name: string, amount: string, limit: string | undefined, path: string): readonly Problem[] {
   if (limit === undefined) {
     const said = 'Limit must be set for non overcommitable resources'
@@ -73,7 +73,7 @@ const requirements =
     return [...limits, ...requests, ...hugePagesAlone(value, path), ...claims]
   }
 
-/** A claim as a whole and one of its requests overlap. */
+/** Finds a duplicate. A reference to a whole claim overlaps with one to any of its requests. */
 function taken(names: ReadonlySet<string>, { name, request }: CoreV1ResourceClaim): string | undefined {
   if (names.has(name)) return name
   const key = request ? `${name}/${request}` : name
@@ -108,7 +108,7 @@ const knownClaims = (known: ReadonlySet<string>): string =>
 export const containerResources = (claimNames: ReadonlySet<string>): Check<ResourceRequirements> =>
   requirements(containerResourceName, claimNames)
 
-/** What the sandbox itself takes; it is said like a limit. */
+/** Pod overhead is validated like a limit. */
 export const overhead: Check<Amounts> = (amounts, path) =>
   requirements(containerResourceName, new Set())({ limits: amounts }, path)
 
@@ -138,7 +138,10 @@ function sum(a: Amounts, b: Amounts): Amounts {
   return merged
 }
 
-/** What the containers of a Pod need at any one time: all that stay, or an init container and the sidecars before it. */
+/**
+ * The Pod's effective resources: the maximum of all long-running containers together, and of each init container plus
+ * the sidecars before it.
+ */
 export function aggregate({ containers, initContainers = [] }: PodSpec, list: 'requests' | 'limits'): Amounts {
   let sidecars: Amounts = {}
   let starting: Amounts = {}
@@ -151,7 +154,7 @@ export function aggregate({ containers, initContainers = [] }: PodSpec, list: 'r
   return largest(running, starting)
 }
 
-/** What the Pod names at all has to be enough for its containers together. */
+/** A Pod-level value must cover the aggregate of the containers. */
 const enoughForAll = (spec: PodSpec, list: 'requests' | 'limits', path: string): readonly Problem[] =>
   sorted(aggregate(spec, list)).flatMap(([name, needed]) => {
     const asked = spec.resources?.[list]?.[name]
@@ -179,7 +182,7 @@ function noContainerAbove({ containers, resources }: PodSpec, path: string): rea
   )
 }
 
-/** Resources of the Pod as a whole, against those of its containers. */
+/** Validates Pod-level resources against those of the containers. */
 export function podResources(spec: PodSpec, claimNames: ReadonlySet<string>, path: string): readonly Problem[] {
   const { resources } = spec
   if (!resources) return FINE

@@ -1,5 +1,5 @@
 /**
- * Under which user, with which powers and inside which fences containers run.
+ * Validation of Pod and container security contexts: user IDs, privileges, seccomp, AppArmor and sysctls.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateSecurityContext, validatePodSpecSecurityContext)
  */
@@ -59,7 +59,7 @@ export const appArmor: Check<AppArmorProfile> = (profile, path) => {
 
 const identity: Check<number> = must((id) => id >= 0 && id <= 2147483647, 'must be between 0 and 2147483647, inclusive')
 
-/** Who may not rise must not already stand high. */
+/** `allowPrivilegeEscalation: false` conflicts with `privileged` and CAP_SYS_ADMIN. */
 const noContradiction: Check<SecurityContext> = (context, path) => {
   if (context.allowPrivilegeEscalation !== false) return FINE
   const said = (what: string) =>
@@ -105,7 +105,7 @@ function sysctlName(name: string, path: string, taken: ReadonlySet<string>) {
   return taken.has(name) ? [duplicate(path, name)] : FINE
 }
 
-/** Which of the host's namespaces a kernel parameter belongs to; the separator is a dot or, for odd names, a slash. */
+/** The kernel namespace of a sysctl. Its name can use dots or slashes as separators. */
 function namespaceOfSysctl(name: string): 'net' | 'ipc' | undefined {
   const dotted = /^[^./]*\//.test(name) ? name.replaceAll('/', '.') : name
   if (dotted.startsWith('net.')) return 'net'

@@ -1,5 +1,5 @@
 /**
- * What a Pod may be made of: its spec as a whole, alone or in the template of a workload.
+ * Validation of a PodSpec, in a Pod or in a template.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodSpec)
  */
@@ -48,7 +48,7 @@ const MOST_NAMESERVERS = 3
 const MOST_SEARCHES = 32
 const MOST_SEARCH_BYTES = 2048
 
-/** Who wants no DNS from the cluster must bring a server. */
+/** `dnsPolicy: None` requires a nameserver in `dnsConfig`. */
 function ownServer({ dnsPolicy, dnsConfig }: PodSpec, path: string): readonly Problem[] {
   if (dnsPolicy !== 'None') return FINE
   if (!dnsConfig) return [required(path, 'must provide `dnsConfig` when `dnsPolicy` is None')]
@@ -57,7 +57,7 @@ function ownServer({ dnsPolicy, dnsConfig }: PodSpec, path: string): readonly Pr
     : [required(`${path}.nameservers`, 'must provide at least one DNS nameserver when `dnsPolicy` is None')]
 }
 
-/** A dot at the end means that the name is complete. */
+/** A search domain may have a trailing dot. */
 const search: Check<string> = (name, path) =>
   name === '.' ? FINE : like(dnsSubdomainWithUnderscore)(name.replace(/\.$/, ''), path)
 
@@ -136,7 +136,7 @@ const resourceClaims: Check<readonly PodResourceClaim[]> = (claims, path) => {
   })
 }
 
-/** With its own user namespace a Pod cannot share the host's other namespaces. Upstream names two fields by their Go names. */
+/** A Pod with a user namespace cannot share host namespaces. Upstream reports two of the fields by their Go names. */
 const HOST_NAMESPACES = [
   ['hostNetwork', 'hostNetwork'],
   ['hostPID', 'HostPID'],
@@ -169,12 +169,11 @@ const hostName: Check<PodSpec> = (spec, path) => {
 
 const MOST_SECONDS = 2147483647
 
-/** Before the containers. */
 const beforeContainers = all<PodSpec>((spec, path) =>
   spec.terminationGracePeriodSeconds === undefined ? [required(`${path}.terminationGracePeriodSeconds`)] : FINE,
 )
 
-/** Behind the containers, in upstream's order. */
+/** The remaining checks, in upstream's order. */
 const afterContainers = all<PodSpec>(
   need('restartPolicy', oneOf('Always', 'OnFailure', 'Never')),
   need('dnsPolicy', oneOf('ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None')),
@@ -208,7 +207,7 @@ const afterContainers = all<PodSpec>(
 
 export interface PodSpecRules {
   readonly isPod: boolean
-  /** Of the Pod itself; a template has none. */
+  /** Unset for a template. */
   readonly podName?: string
 }
 

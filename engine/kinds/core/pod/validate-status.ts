@@ -1,5 +1,5 @@
 /**
- * What may be observed of a Pod: what has ended for good does not begin again, and addresses are addresses.
+ * Validation of Pod status updates: container state transitions, IP addresses and allocated resources.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodStatusUpdate)
  */
@@ -47,7 +47,7 @@ function transitions(
   })
 }
 
-/** Sidecars and containers with rules of their own may begin again whatever the Pod says. */
+/** A container with its own `restartPolicy` may restart regardless of the Pod's. */
 function mayContainerRestart(spec: PodSpec, list: 'containers' | 'initContainers'): MayRestart {
   const may = mayRestart(spec)
   const own = new Set(
@@ -99,7 +99,7 @@ interface Address {
   readonly ip?: string
 }
 
-/** One of each family, none twice. */
+/** At most one IP per family, without duplicates. */
 function addresses(list: readonly Address[], path: string): readonly Problem[] {
   const texts = list.map((address) => address.ip ?? '')
   const wrong = texts.flatMap((text, index) => ip(text, `${path}[${index}]`))
@@ -124,7 +124,7 @@ type Seen = readonly ContainerStatus[] | undefined
 
 const userId: Check<number> = between(0, 2147483647)
 
-/** Who runs inside: on Linux, someone with a possible number. */
+/** Validates the Linux user and group IDs. */
 function users(list: Seen, path: string, { os }: PodSpec): readonly Problem[] {
   return (list ?? []).flatMap(({ user }, index) => {
     const field = `${path}[${index}].user.linux`
@@ -144,7 +144,7 @@ type Allocated = NonNullable<ContainerStatus['allocatedResourcesStatus']>[number
 const OF_CLAIMS =
   "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty"
 
-/** What a container was given is something that it asked for. */
+/** An allocated resource must be one that the container requests. */
 function askedFor({ name }: Allocated, { resources }: Container, path: string): readonly Problem[] {
   const claims = (resources?.claims ?? []).map(
     (claim) => `claim:${claim.name}${claim.request ? `/${claim.request}` : ''}`,
@@ -185,7 +185,7 @@ const SAID_OF_NAMES = 'must match the name of an entry in spec.initContainers.na
 const SAID_OF_REQUESTS =
   'must match the extended resource name of an entry in spec.initContainers.resources.requests or spec.containers.resources.requests'
 
-/** A device was found for something that this container asks for. */
+/** A mapping must refer to an extended resource that the container requests. */
 function asked({ containerName, resourceName }: Mapping, containers: readonly Container[], path: string) {
   const container = containers.find(({ name }) => name === containerName)
   if (!container) return [invalid(`${path}.containerName`, containerName ?? '', SAID_OF_NAMES)]
@@ -193,7 +193,7 @@ function asked({ containerName, resourceName }: Mapping, containers: readonly Co
   return isAsked ? FINE : [invalid(`${path}.resourceName`, resourceName, SAID_OF_REQUESTS)]
 }
 
-/** No two mappings say the same. */
+/** Mappings must be unique. */
 function mapping(list: readonly Mapping[], index: number, containers: readonly Container[], path: string) {
   const one = list[index]!
   const field = `${path}.requestMappings[${index}]`
@@ -205,7 +205,7 @@ function mapping(list: readonly Mapping[], index: number, containers: readonly C
   ]
 }
 
-/** Of those whom the scheduler found a device for a plain amount. */
+/** Validates the status of extended resources that are backed by DRA. */
 function extended({ extendedResourceClaimStatus: claim }: PodStatus, spec: PodSpec): readonly Problem[] {
   if (!claim) return FINE
   const path = 'status.extendedResourceClaimStatus'

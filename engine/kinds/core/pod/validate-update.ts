@@ -1,6 +1,6 @@
 /**
- * What of a Pod may still change: its images, its deadline, more tolerations, and while it is held at a gate also where it wants to go.
- * Everything else is refused with the difference, as the server sees it.
+ * Validation of Pod updates. Images, `activeDeadlineSeconds` and tolerations can change, and so can node constraints
+ * while the Pod has scheduling gates. Any other change is rejected with a diff.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodUpdate)
  */
@@ -36,7 +36,7 @@ const NO_SPEC: PodSpec = { containers: [] }
 
 type Annotations = Readonly<Record<string, string>>
 
-/** The kubelet and AppArmor read these once, at the beginning. */
+/** The AppArmor and mirror Pod annotations are immutable. */
 function annotationChanges(now: Annotations, before: Annotations): readonly Problem[] {
   const said = (key: string, what: string): readonly Problem[] => {
     const field = `metadata.annotations[${key}]`
@@ -67,7 +67,7 @@ const imageProblems = (list: readonly Container[], path: string): readonly Probl
 
 interface ListChange {
   readonly problems: readonly Problem[]
-  /** Nothing more can be said about containers that came or went. */
+  /** Skips the remaining checks. */
   readonly stop: boolean
 }
 
@@ -84,7 +84,7 @@ function containerChanges(
 
 const MOST_SECONDS = 2147483647
 
-/** A deadline may be set, and brought nearer. */
+/** A deadline can be set or shortened. */
 function deadlineChanges(now: number | undefined, before: number | undefined): ListChange {
   const field = 'spec.activeDeadlineSeconds'
   if (now === undefined) {
@@ -133,7 +133,7 @@ const UPDATABLE = [
 const withImages = (now: readonly Container[] | undefined, before: readonly Container[] | undefined) =>
   now?.map((container, index) => withField(container, 'image', before?.[index]?.image))
 
-/** The new spec with all that may change put back: what is left of the difference is forbidden. */
+/** Resets the mutable fields to their old values. Any remaining difference is forbidden. */
 function withoutAllowedChanges(spec: PodSpec, old: PodSpec): PodSpec {
   const forgiven =
     (old.terminationGracePeriodSeconds ?? 0) < 0 && spec.terminationGracePeriodSeconds === 1
@@ -152,7 +152,7 @@ interface Munged {
   readonly problems: readonly Problem[]
 }
 
-/** Held at a gate, a Pod may become choosier about labels of nodes. */
+/** A gated Pod can add entries to its `nodeSelector`. */
 function gatedSelector(spec: PodSpec, old: PodSpec): Munged {
   const [now, before] = [spec.nodeSelector, old.nodeSelector]
   if (equalJson(now ?? {}, before ?? {})) return { spec, problems: FINE }

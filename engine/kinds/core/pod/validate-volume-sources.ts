@@ -1,5 +1,5 @@
 /**
- * The thirty ways in which a volume comes into a Pod, one table each. PersistentVolumes share many of them.
+ * Validation of each volume source type. PersistentVolumes share many of these checks.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validate…VolumeSource)
  */
@@ -87,7 +87,7 @@ export const hostPath = first<HostPathVolumeSource>(
 
 export const gitRepo = all<GitRepoVolumeSource>(need('repository'), at('directory', localPath))
 
-/** 0 is allowed and means the whole disk, whatever the message says. */
+/** 0 means the whole disk and is allowed, despite the message. */
 const partition: Check<number> = must((number) => number >= 0 && number <= 255, 'must be between 1 and 255, inclusive')
 
 export const gcePersistentDisk = all<GCEPersistentDiskVolumeSource>(need('pdName'), at('partition', partition))
@@ -108,7 +108,7 @@ export const nfs = all<NFSVolumeSource>(need('server'), need('path'), (value, pa
   absolute(value.path ?? '', `${path}.path`),
 )
 
-/** The three ways of naming a party of iSCSI. */
+/** The three iSCSI name formats. */
 const ISCSI_NAMES: Readonly<Record<string, RegExp>> = {
   iqn: /iqn\.\d{4}-\d{2}\.([\p{L}\p{N}\-.]+)(:[^,;*&$|\s]+)$/u,
   eui: /^eui.[0-9A-Za-z]{16}$/,
@@ -191,7 +191,7 @@ export const downwardFile = all<DownwardAPIVolumeFile>(
   at('mode', fileMode),
 )
 
-/** Upstream complains about the volume, not about the file. */
+/** Upstream reports errors on the volume, not on the item. */
 const downwardFiles: Check<DownwardAPIVolumeSource> = ({ items = [] }, path) =>
   items.flatMap((file) => downwardFile(file, path))
 
@@ -263,7 +263,7 @@ export const driverName: Check<string> = (name, path) => {
   ]
 }
 
-/** A secret's name that is wrong is reported beside the secret, as upstream does. */
+/** As upstream, an invalid Secret name is reported on `csi.name`. */
 const publishSecret: Check<CSIVolumeSource> = ({ nodePublishSecretRef: secretRef }, path) => {
   if (!secretRef) return FINE
   return secretRef.name

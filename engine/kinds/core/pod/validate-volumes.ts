@@ -1,5 +1,5 @@
 /**
- * The volumes of a Pod: each of exactly one kind, each under its own name.
+ * Validation of a Pod's volumes: each has a unique name and exactly one source.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateVolumes)
  */
@@ -22,11 +22,11 @@ import { duplicate, forbidden, invalid, required } from '../../../api/validate/p
 import { byteLength } from '../../../std/byte-length.ts'
 import * as sources from './validate-volume-sources.ts'
 
-/** Files of several sources share one directory. */
+/** The sources of a projected volume share one directory. */
 type TakenPaths = Set<string>
 
 interface Place {
-  /** The projected volume, about which upstream complains when two files meet. */
+  /** The field path on which upstream reports conflicting files. */
   readonly volumePath: string
   readonly taken: TakenPaths
 }
@@ -49,7 +49,7 @@ const projectedItems =
     return problems
   }
 
-/** A problem of the only item of a list, put where that item really is. */
+/** Rewrites the path of an error from a one-item list to the item's real position. */
 const moved = (problem: Problem, path: string): Problem => ({ ...problem, field: problem.field.replace('[0]', path) })
 
 const projectedFiles =
@@ -92,7 +92,7 @@ const projectedSources: Check<ProjectedVolumeSource> = (value, path) => {
 
 const projected = all<ProjectedVolumeSource>(at('defaultMode', sources.fileMode), projectedSources)
 
-/** The kinds of volume in the order in which upstream looks for them, and two names that it spells in its own way. */
+/** The volume sources in upstream's order, with the field names that its errors use where they differ. */
 const KINDS: readonly (readonly [name: keyof Volume, check: Check<never>, shown?: string, extra?: string])[] = [
   ['emptyDir', sources.emptyDir],
   ['hostPath', sources.hostPath],
@@ -137,7 +137,7 @@ const iscsiNames: Check<Volume> = ({ name, iscsi }, path) =>
       ]
     : FINE
 
-/** A claim made for a Pod is called after both. */
+/** The generated PVC name, `<pod>-<volume>`, must be valid. */
 const claimName =
   (podName: string | undefined): Check<Volume> =>
   ({ name }, path) => {
@@ -168,7 +168,7 @@ const source =
 const nameProblems = ({ name }: Volume, path: string, taken: ReadonlySet<string>): readonly Problem[] =>
   join(name ? like(dnsLabel)(name, path) : [required(path)], taken.has(name ?? '') ? [duplicate(path, name)] : FINE)
 
-/** A claim that the Pod itself will make cannot also be one that it finds. */
+/** A volume cannot reference the PVC of one of the Pod's ephemeral volumes. */
 function ownClaim({ volumes = [] }: PodSpec, volume: Volume, path: string, podName: string | undefined) {
   const wanted = volume.persistentVolumeClaim?.claimName
   const made = podName && volumes.some(({ name, ephemeral }) => ephemeral && `${podName}-${name}` === wanted)
@@ -183,7 +183,7 @@ function ownClaim({ volumes = [] }: PodSpec, volume: Volume, path: string, podNa
     : FINE
 }
 
-/** What is wrong with the volumes, and those with which nothing is wrong: only these exist for mounts. */
+/** Returns the valid volumes, which mounts can refer to, and the errors. */
 export function checkVolumes(
   spec: PodSpec,
   podName: string | undefined,

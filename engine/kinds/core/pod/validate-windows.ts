@@ -1,6 +1,5 @@
 /**
- * Pods for Windows machines: user names in Windows' own form, containers that are processes of the host, and what Linux has and
- * Windows has not.
+ * Validation of OS-specific Pod fields: Windows user names, HostProcess containers and `spec.os`.
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateWindows…, validateLinux)
  */
@@ -36,7 +35,7 @@ const knownDomain: Check<string> = must((name) => {
   return domain === undefined || NETBIOS.test(domain) || DOMAIN.test(domain)
 }, "runAsUserName's Domain doesn't match the NetBios nor the DNS format")
 
-/** A quirk of upstream: a name is either missing or too long. */
+/** As upstream, reports at most one of these two errors. */
 const userLength: Check<string> = first(
   must((name) => userOf(name) !== '', "runAsUserName's User cannot be empty"),
   must((name) => byteLength(userOf(name)) <= 104, "runAsUserName's User length must not be longer than 104 characters"),
@@ -68,7 +67,7 @@ export const windowsOptions = all<WindowsSecurityContextOptions>(
 
 const hostProcessOf = (options: WindowsSecurityContextOptions | undefined): boolean | undefined => options?.hostProcess
 
-/** Containers that are processes of the Windows host: all of them or none, and on the host's network. */
+/** Either all containers are HostProcess containers or none, and they require `hostNetwork`. */
 export const hostProcesses: Check<PodSpec> = (spec, path) => {
   const ofPod = hostProcessOf(spec.securityContext?.windowsOptions)
   let containers = 0
@@ -100,7 +99,7 @@ const linux: Check<PodSpec> = (spec, path) => [
   ),
 ]
 
-/** What a Pod for Windows may not say, in upstream's order. */
+/** The fields that a Windows Pod cannot set, in upstream's order. */
 const NOT_ON_WINDOWS = [
   'securityContext.appArmorProfile',
   'securityContext.seLinuxOptions',
@@ -145,7 +144,7 @@ const windows: Check<PodSpec> = (spec, path) => [
   ...everyContainer(spec, path, (container, at) => forbiddenAt(container, at, NOT_IN_WINDOWS_CONTAINERS)),
 ]
 
-/** A Pod that says for which system it is must make sense there. */
+/** If `spec.os` is set, the fields of the other OS are forbidden. */
 export const operatingSystem: Check<PodSpec> = (spec, path) => {
   if (!spec.os) return FINE
   const { name } = spec.os

@@ -1,6 +1,5 @@
 /**
- * What a Pod may be, and what a template of Pods may be. Specs are looked at once: ten thousand Pods of one template share what was
- * found in the first.
+ * Validation of Pods and Pod templates. Results are memoized by spec, so the Pods of one template are validated once.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodCreate, ValidatePodTemplateSpec)
  */
@@ -45,7 +44,7 @@ function ofSpec(spec: PodSpec, podName: string | undefined): readonly Problem[] 
 
 const shared = remembered((spec: PodSpec) => ofSpec(spec, undefined))
 
-/** Only claims that are made for the Pod take its name. */
+/** Only ephemeral volumes make validation depend on the Pod's name. */
 const isNamed = ({ volumes = [] }: PodSpec): boolean => volumes.some(({ ephemeral }) => ephemeral !== undefined)
 
 const specOf = (pod: Pod): readonly Problem[] => {
@@ -53,7 +52,7 @@ const specOf = (pod: Pod): readonly Problem[] => {
   return isNamed(spec) ? ofSpec(spec, pod.metadata.name) : shared(spec)
 }
 
-/** Metadata's annotations and the spec; creating asks for more, updating for other things. */
+/** The checks that create and update share. */
 export const podProblems = (pod: Pod): readonly Problem[] =>
   join(podAnnotations(pod.metadata.annotations ?? {}, pod.spec ?? NO_SPEC, 'metadata.annotations'), specOf(pod))
 
@@ -84,7 +83,7 @@ function templateProblems({ metadata, spec = NO_SPEC }: PodTemplateSpec, path: s
   ]
 }
 
-/** Workloads keep their template at one of few places, so what was found is remembered for each place. */
+/** One memoized validator per field path, because errors contain the path. */
 const byPlace = new Map<string, (template: PodTemplateSpec) => readonly Problem[]>()
 
 export function podTemplate(template: PodTemplateSpec, path: string): readonly Problem[] {

@@ -1,5 +1,5 @@
 /**
- * What is allowed in a Pod's volumes and still not wise: plugins that are gone, files that lie in each other's way.
+ * API warnings for a Pod's volumes: deprecated plugins and overlapping file paths.
  *
  * Upstream: pkg/api/pod/warnings.go
  */
@@ -16,7 +16,7 @@ type Warnings = readonly string[]
 
 const NONE: Warnings = []
 
-/** Volumes of plugins that are gone, in upstream's order, with the names that upstream gives them. */
+/** Deprecated volume plugins, in upstream's order and with its spelling. */
 const GONE: readonly (readonly [name: keyof Volume, shown: string, since: string])[] = [
   ['photonPersistentDisk', 'photonPersistentDisk', 'deprecated in v1.11, non-functional in v1.16+'],
   ['gitRepo', 'gitRepo', 'deprecated in v1.11, and disabled by default in v1.33+'],
@@ -29,7 +29,6 @@ const GONE: readonly (readonly [name: keyof Volume, shown: string, since: string
   ['rbd', 'rbd', 'deprecated in v1.28, non-functional in v1.31+'],
 ]
 
-/** Kinds of storage that nothing serves any more. */
 export const goneSources = (source: Readonly<Record<string, unknown>>, path: string): Warnings =>
   GONE.filter(([name]) => source[name] !== undefined).map(([, shown, since]) => `${path}.${shown}: ${since}`)
 
@@ -40,7 +39,7 @@ interface Placed {
 
 const named = (what: string, name: string | undefined): string => `${what} ${goQuote(name ?? '')}`
 
-/** The files of one source of a projected volume, in the order in which upstream writes them. */
+/** The files of one projection source, in upstream's order. */
 function placedBy(source: VolumeProjection): readonly Placed[] {
   const { secret, configMap, downwardAPI, serviceAccountToken } = source
   const items = (list: readonly { readonly path: string }[] | undefined, said: string): readonly Placed[] =>
@@ -55,7 +54,7 @@ function placedBy(source: VolumeProjection): readonly Placed[] {
 
 const overlaps = (a: string, b: string): boolean => a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`)
 
-/** Files of one volume that would lie in one another's place, each told about with those before it. */
+/** Warns about each file that overlaps with a file of an earlier source. */
 function inTheWay(volume: string, sources: readonly (readonly Placed[])[], kind = ''): Warnings {
   const before: Placed[] = []
   return sources.flatMap((placed) => {
@@ -75,7 +74,7 @@ function inTheWay(volume: string, sources: readonly (readonly Placed[])[], kind 
 
 const isEmptySource = (source: VolumeProjection): boolean => Object.keys(source).length === 0
 
-/** A volume with one source says the same as a projected one, file by file. */
+/** Treats each file of a non-projected volume as its own source. */
 const alone = (volume: string, source: VolumeProjection | undefined): Warnings =>
   source
     ? inTheWay(

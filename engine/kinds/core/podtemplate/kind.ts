@@ -1,5 +1,5 @@
 /**
- * A PodTemplate is a template that nobody uses by itself.
+ * The PodTemplate kind: a standalone Pod template, which no built-in controller uses.
  *
  * Upstream: pkg/registry/core/podtemplate
  */

@@ -1,5 +1,5 @@
 /**
- * A ReplicationController is what there was before ReplicaSets.
+ * The ReplicationController kind, the predecessor of ReplicaSet.
  *
  * Upstream: pkg/registry/core/replicationcontroller, pkg/apis/core/v1/defaults.go
  */
@@ -19,7 +19,7 @@ const spec = filling<ReplicationControllerSpec>(
   { template: defaultPodTemplate },
 )
 
-/** Without labels of its own it has those of its template. */
+/** The labels default to those of the Pod template. */
 const labels = (controller: ReplicationController): ReplicationController => {
   const own = controller.spec?.template?.metadata?.labels
   if (!own || controller.metadata.labels) return controller

@@ -1,5 +1,5 @@
 /**
- * What a ReplicationController may say.
+ * Validation of ReplicationControllers.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateReplicationController)
  */

@@ -1,5 +1,5 @@
 /**
- * A ResourceQuota says how much all of a namespace may have together.
+ * The ResourceQuota kind: limits on the total resource usage of a namespace.
  *
  * Upstream: pkg/registry/core/resourcequota
  */
@@ -21,7 +21,7 @@ const usage = ({ status }: ResourceQuota, wanted: (name: string) => boolean): st
     .map((name) => `${name}: ${status?.used?.[name] ?? '0'}/${status?.hard?.[name]}`)
     .join(', ')
 
-/** Who may request more than the limits allow cannot use it up. */
+/** Warns if the quota on requests exceeds the quota on limits, so that it can never be used up. */
 const beyondLimits = ({ spec: { hard = {} } = {} }: ResourceQuota): readonly string[] =>
   ['cpu', 'memory', 'ephemeral-storage'].flatMap((name) => {
     const limit = hard[`limits.${name}`]

@@ -1,9 +1,10 @@
 /**
- * What an object takes of a quota. A quota counts objects (`count/deployments.apps`, `services`), or what Pods and claims ask for
- * (`requests.cpu`, `requests.storage`), of everything in its namespace or only of Pods of a certain sort.
+ * Quota evaluators: the usage that an object counts against a ResourceQuota. This covers object counts
+ * (`count/deployments.apps`, `services`), the requests of Pods and PVCs (`requests.cpu`, `requests.storage`), and quota
+ * scopes.
  *
  * Upstream: pkg/quota/v1/evaluator/core, staging/src/k8s.io/apiserver/pkg/quota
- * Left out: devices that are claimed; hugepages and extended resources by another name than `requests.NAME`.
+ * Left out: devices claimed through DRA.
  */
 
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
@@ -15,7 +16,7 @@ import { isTerminalPhase } from '../pod/pod-state.ts'
 
 const COUNT = 'count/'
 
-/** Kinds that could be counted by their bare name before there was a way for all. */
+/** Resources with a legacy count quota under their bare name. */
 const BY_NAME: readonly string[] = [
   'configmaps',
   'persistentvolumeclaims',
@@ -27,7 +28,7 @@ const BY_NAME: readonly string[] = [
 
 const STORAGE = /^requests\.storage$|\.(?:storageclass|volumeattributesclass)\.storage\.k8s\.io\//
 
-/** Objects of which resource a name in a quota is about. */
+/** The API resource whose objects count toward a quota name. */
 export function countedBy(name: string): ResourceName {
   if (name.startsWith(COUNT)) return name.slice(COUNT.length)
   if (name.startsWith('services.')) return 'services'
@@ -35,9 +36,7 @@ export function countedBy(name: string): ResourceName {
   return BY_NAME.includes(name) ? name : 'pods'
 }
 
-// ---- Pods ----
-
-/** A Pod that has ended takes nothing, nor one that should long be gone. */
+/** Terminal Pods, and deleted Pods past their grace period, use no quota. */
 function isCharged({ metadata, status }: Pod, now: Millis): boolean {
   if (isTerminalPhase(status?.phase)) return false
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata
@@ -63,8 +62,6 @@ const podUsage = (pod: Pod, now: Millis): Amounts =>
     ? { pods: '1', ...podClaims(wholePodAmounts(pod, 'requests'), wholePodAmounts(pod, 'limits')) }
     : {}
 
-// ---- Services, claims ----
-
 function serviceUsage({ spec }: Service): Amounts {
   const ports = spec?.ports ?? []
   const opened = spec?.allocateLoadBalancerNodePorts === false ? ports.filter(({ nodePort }) => nodePort) : ports
@@ -87,8 +84,6 @@ export function usageOf(resource: ResourceName, object: KubeObject, now: Millis)
   if (resource === 'persistentvolumeclaims') return { ...count, ...claimUsage(object as PersistentVolumeClaim) }
   return BY_NAME.includes(resource) ? { ...count, [resource]: '1' } : count
 }
-
-// ---- scopes ----
 
 const asksNothing = (pod: Pod): boolean => pod.status?.qosClass === 'BestEffort' || !asksSomething(pod)
 
@@ -133,7 +128,7 @@ const SCOPES: Readonly<Record<string, (pod: Pod, scope: Scope) => boolean>> = {
   CrossNamespacePodAffinity: looksElsewhere,
 }
 
-/** Whether a quota is about this object at all. Only Pods can be told apart by scope. */
+/** Whether the quota's scopes match the object. Only Pods can match a scope. */
 export function isMeant({ spec }: ResourceQuota, resource: ResourceName, object: KubeObject): boolean {
   const scopes: readonly Scope[] = [
     ...(spec?.scopes ?? []).map((scopeName) => ({ scopeName })),

@@ -1,5 +1,5 @@
 /**
- * What can be counted, and for which Pods.
+ * Validation of ResourceQuotas: resource names, scopes and scope selectors.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateResourceQuota), pkg/apis/core/helper/helpers.go
  */
@@ -36,7 +36,7 @@ const amounts = (map: Amounts = {}, path: string): readonly Problem[] =>
     return [...countedName(name, at), ...resourceQuantity(name)(amount, at)]
   })
 
-/** What each scope can be said of; the others of everything. */
+/** The standard resources that each scope can apply to. */
 const SCOPES: Readonly<Record<string, readonly string[]>> = {
   Terminating: OF_PODS,
   NotTerminating: OF_PODS,

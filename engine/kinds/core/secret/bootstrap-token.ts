@@ -1,6 +1,6 @@
 /**
- * A bootstrap token, as the Secret of that type holds it: with it a machine that is to join proves who it is, and the cluster that it is the
- * right one.
+ * Bootstrap token Secrets. A joining node uses the token to authenticate, and to verify the signature on the
+ * cluster-info ConfigMap.
  *
  * Upstream: staging/src/k8s.io/cluster-bootstrap/token
  */
@@ -18,7 +18,7 @@ export const isToken = (secret: KubeObject | undefined): secret is Secret =>
 
 export const said = ({ data }: Secret, field: string): string => textOfBase64(data?.[field] ?? '')
 
-/** How long it still counts; undefined when it always does. */
+/** The time until the token expires; undefined if it never does. */
 export function timeLeft(secret: Secret, now: Millis): Millis | undefined {
   const until = said(secret, 'expiration')
   return until === '' ? undefined : (instantOf(until) ?? now) - now
@@ -26,11 +26,10 @@ export function timeLeft(secret: Secret, now: Millis): Millis | undefined {
 
 export interface BootstrapToken {
   readonly id: string
-  /** Known only to those who have the token, and to the cluster. */
   readonly secret: string
 }
 
-/** A token that still counts, and may be used in this way. */
+/** Returns the token if it is valid, unexpired and enabled for this usage. */
 export function usableToken(
   secret: Secret,
   usage: 'authentication' | 'signing',
@@ -41,12 +40,12 @@ export function usableToken(
   return isGood && key && said(secret, `usage-bootstrap-${usage}`) === 'true' ? { id, secret: key } : undefined
 }
 
-/** What a signature is called that stands beside the cluster's address. */
+/** The key prefix of the signatures in the cluster-info ConfigMap. */
 export const SIGNED = 'jws-kubeconfig-'
 
 const forUrls = (base64: string): string => base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 
-/** A signature without what was signed, which stands beside it. */
+/** Creates a detached JWS signature. */
 export function signed(text: string, { id, secret }: BootstrapToken): string {
   const header = forUrls(base64OfText(JSON.stringify({ alg: 'HS256', kid: id })))
   const proof = signature(secret, `${header}.${forUrls(base64OfText(text))}`)

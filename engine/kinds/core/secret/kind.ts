@@ -1,9 +1,10 @@
 /**
- * A Secret holds what only some may read: passwords, keys, tokens. Its type promises which keys are there. Data is written in
- * base64, or as plain text under `stringData`, which is turned into data at once and never read back.
+ * The Secret kind: sensitive data such as passwords, keys and tokens. Its type determines the required keys.
+ * `stringData` is write-only and is merged into `data`.
  *
- * Left out: whether a certificate and its key belong together.
  * Upstream: pkg/registry/core/secret, pkg/apis/core/{v1/conversion.go,v1/defaults.go,validation}
+ * Left out: the API warning for a TLS key that does not match its certificate (`kubectl create secret tls` does check
+ * this).
  */
 
 import { filling, inTurn, withField } from '../../../api/filling.ts'
@@ -13,7 +14,7 @@ import { base64OfText, textOfBase64 } from '../../../std/base64.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
 import { validateSecret, validateSecretUpdate } from './validate.ts'
 
-/** `stringData` is for writing: it wins over data of the same key, and is gone. */
+/** `stringData` overrides `data` for the same key. */
 function encoded(secret: Secret): Secret {
   const { stringData, ...rest } = secret
   if (!stringData) return secret
@@ -23,7 +24,7 @@ function encoded(secret: Secret): Secret {
 
 const PEM = '-----BEGIN '
 
-/** A pair of certificate and key that no server could use. */
+/** Warns about a TLS Secret without PEM data. */
 function secretWarnings({ type, data }: Secret): readonly string[] {
   if (type !== 'kubernetes.io/tls') return []
   const parts = [

@@ -1,4 +1,4 @@
-/** What a Secret may hold, and which keys its type asks for. */
+/** Validation of Secrets, including the keys that each type requires. */
 
 import type { Problem } from '../../../api/problem.ts'
 import type { Secret } from '../../../api/types.generated.ts'
@@ -16,13 +16,13 @@ const has = (secret: Secret, key: string): boolean => secret.data?.[key] !== und
 
 const missing = (key: string): Problem => required(`data[${key}]`)
 
-/** Every one of these keys. */
+/** Requires all of these keys. */
 const keys =
   (...wanted: readonly string[]): Check<Secret> =>
   (secret) =>
     wanted.filter((key) => !has(secret, key)).map(missing)
 
-/** At least one of them; an empty value will do. */
+/** Requires at least one of these keys; its value may be empty. */
 const anyKey =
   (...wanted: readonly string[]): Check<Secret> =>
   (secret) =>
@@ -33,7 +33,7 @@ const filledKey =
   (secret) =>
     secret.data?.[key] ? FINE : [missing(key)]
 
-/** A key whose value is a JSON object, of which no error may show anything. */
+/** Requires a JSON object. The error must not reveal the value. */
 const jsonKey =
   (key: string): Check<Secret> =>
   (secret) => {

@@ -1,9 +1,9 @@
 /**
- * Addresses that no two Services share. They are taken when an IPAddress object has their name, so that finding a
- * free one asks about a few names and never lists them all.
+ * The ClusterIP allocator. An IP is in use if an IPAddress object of that name exists, so finding a free one takes a
+ * few lookups and no list.
  *
  * Upstream: pkg/registry/core/service/ipallocator
- * Left out: ranges that are being deleted; more than one range of a family.
+ * Left out: ServiceCIDRs that are being deleted, and more than one CIDR per family.
  */
 import ipaddr from 'ipaddr.js'
 import type { KindContext } from '../../../api/kind.ts'
@@ -19,7 +19,7 @@ import { isHeadless, needsClusterIP } from './types.ts'
 const ADDRESSES = 'ipaddresses.networking.k8s.io'
 const RANGES = 'servicecidrs.networking.k8s.io'
 
-/** The range of a cluster that has not said any. */
+/** The Service CIDR if no ServiceCIDR object exists. */
 const USUAL_RANGES = ['10.96.0.0/16']
 
 const rangesOf = (context: KindContext): readonly string[] =>
@@ -31,12 +31,11 @@ export const clusterFamilies = (context: KindContext): ClusterFamilies =>
 const rangeOf = (context: KindContext, family: IPFamily): string =>
   rangesOf(context).find((range) => familyOfRange(range) === family)!
 
-/** A problem, or what was found. */
 export type Allocated<T> = { readonly value: T } | { readonly problems: readonly Problem[] }
 
 const isIPv6Range = (range: string): boolean => range.includes(':')
 
-/** The address so far into a range. */
+/** The address at an offset in a CIDR. */
 function addressAt(range: string, offset: number): string {
   if (!isIPv6Range(range)) return nth(parseCidr(range), offset)
   const bytes = ipaddr.parseCIDR(range)[0].toByteArray()
@@ -54,7 +53,7 @@ const LARGEST_RANGE_BITS = 20
 const sizeOf = (range: string): number =>
   2 ** Math.min((isIPv6Range(range) ? 128 : 32) - Number(range.split('/')[1]), LARGEST_RANGE_BITS)
 
-/** The lower end is left to those who choose for themselves. */
+/** The size of the lower band, which is reserved for static allocation. */
 const reservedOf = (size: number): number => (size < 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 16)), 256))
 
 function freeAddress(range: string, context: KindContext, owner: string): string | undefined {
@@ -77,7 +76,7 @@ function notIn(address: string, range: string): boolean {
     : !contains(parseCidr(range), parseIpv4(address)!)
 }
 
-/** The first and the last address of a range are nobody's. */
+/** The network and broadcast addresses cannot be allocated. */
 const isOuter = (address: string, range: string): boolean =>
   address === addressAt(range, 0) || (!isIPv6Range(range) && address === addressAt(range, sizeOf(range) - 1))
 
@@ -92,7 +91,7 @@ function chosen(address: string, range: string, context: KindContext, own: reado
 
 export const ownerOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
 
-/** An address of each of the Service's families: those that were asked for or are its own, and new ones for the rest. */
+/** Allocates one IP per family. Requested and already owned IPs are kept. */
 export function allocateAddresses(
   service: Service,
   spec: ServiceSpec,
@@ -117,7 +116,7 @@ export function allocateAddresses(
   return { value: { ...spec, clusterIP: addresses[0]!, clusterIPs: addresses } }
 }
 
-/** The objects that mark a Service's addresses as taken; whoever stores the Service stores them with it. */
+/** The IPAddress objects for a Service's ClusterIPs, which are stored together with it. */
 export function addressesOf(service: Service): readonly KubeObject[] {
   const { clusterIPs = [], ipFamilies = [] } = service.spec ?? {}
   const { namespace, name } = service.metadata

@@ -1,6 +1,6 @@
 /**
- * What becomes of a Service that is changed: it keeps the addresses and ports that its author did not repeat, and loses what its new
- * type has no use for.
+ * The update strategy for Services. It keeps the allocated IPs and node ports that an update omits, and drops the
+ * fields that a new type does not use.
  *
  * Upstream: pkg/registry/core/service/{strategy.go,storage/storage.go}
  */
@@ -21,14 +21,14 @@ import {
   specOf,
 } from './types.ts'
 
-/** Old clients know only `clusterIP`: when that alone was said or changed, the list follows. */
+/** Old clients set only `clusterIP`. If only that field changed, `clusterIPs` follows it. */
 function inStepAgain(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const isAlone = !spec.clusterIPs?.length || equalJson(spec.clusterIPs, old.clusterIPs)
   if (spec.clusterIP === old.clusterIP || !isAlone) return spec
   return withField(spec, 'clusterIPs', spec.clusterIP ? [spec.clusterIP] : undefined)
 }
 
-/** What the author did not repeat: the address, the ports by their names, the port for health checks. */
+/** Restores omitted allocations: the ClusterIP, node ports (by port name) and the health check port. */
 function remembered(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const withAddress = needsClusterIP(old) && needsClusterIP(spec) ? rememberedAddress(spec, old) : spec
   const withPorts = needsNodePort(old) && needsNodePort(spec) ? rememberedPorts(withAddress, old) : withAddress
@@ -58,7 +58,7 @@ function rememberedPorts(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
 const unchanged = (spec: ServiceSpec, old: ServiceSpec, field: keyof ServiceSpec): boolean =>
   equalJson(spec[field], old[field])
 
-/** Fields that only some types have: which need says so, and what goes when the need is gone and nobody touched it. */
+/** Fields that depend on the type. They are cleared when they are no longer needed, unless the update changed them. */
 const DEPENDENT: readonly (readonly [needs: (spec: ServiceSpec) => boolean, fields: readonly (keyof ServiceSpec)[]])[] =
   [
     [needsClusterIP, ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'internalTrafficPolicy']],
@@ -67,7 +67,7 @@ const DEPENDENT: readonly (readonly [needs: (spec: ServiceSpec) => boolean, fiel
     [isLoadBalancer, ['allocateLoadBalancerNodePorts', 'loadBalancerClass']],
   ]
 
-/** Whether nobody asked for a port that was not there before. */
+/** Whether the update requests no new node port. */
 function noNewPorts(spec: ServiceSpec, old: ServiceSpec): boolean {
   const before = numbersOf(old)
   return [...numbersOf(spec)].every((port) => before.has(port))
@@ -91,7 +91,7 @@ function withoutUseless(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   return kept
 }
 
-/** Nobody balances load for another type, so what a balancer said of itself goes. */
+/** Clears the load balancer status if the type is no longer LoadBalancer. */
 function keptStatus(service: Service, old: Service): Service['status'] {
   const isBalanced = service.spec !== undefined && isLoadBalancer(service.spec)
   return isBalanced || !old.status?.loadBalancer?.ingress ? old.status : { ...old.status, loadBalancer: {} }

@@ -1,4 +1,8 @@
-/** What a Service's author need not say. Upstream: pkg/apis/core/v1/defaults.go (SetDefaults_Service) */
+/**
+ * Defaults for Services.
+ *
+ * Upstream: pkg/apis/core/v1/defaults.go (SetDefaults_Service)
+ */
 import { every, type Fill, filling, inTurn, withField } from '../../../api/filling.ts'
 import type {
   LoadBalancerIngress,
@@ -12,7 +16,7 @@ import { isExternal } from './types.ts'
 
 const AFFINITY_SECONDS = 10_800
 
-/** Traffic goes to the port of the same number; 0 and the empty name mean the same as nothing. */
+/** `targetPort` defaults to `port`; 0 and the empty string count as unset. */
 const targetPort: Fill<ServicePort> = (port) =>
   port.targetPort === undefined || port.targetPort === 0 || port.targetPort === ''
     ? withField(port, 'targetPort', port.port)
@@ -20,7 +24,7 @@ const targetPort: Fill<ServicePort> = (port) =>
 
 const port = inTurn(filling<ServicePort>({ protocol: 'TCP' }), targetPort)
 
-/** How long a client keeps its Pod; only said where clients keep theirs at all. */
+/** The session affinity timeout applies only to ClientIP affinity. */
 const affinity: Fill<ServiceSpec> = (spec) => {
   if (spec.sessionAffinity !== 'ClientIP') return withField(spec, 'sessionAffinityConfig', undefined)
   const timeoutSeconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? AFFINITY_SECONDS
@@ -39,7 +43,7 @@ const spec = inTurn<ServiceSpec>(
   }),
 )
 
-/** An address of a load balancer is one that machines need not know unless it says so. */
+/** A load balancer IP defaults to `ipMode: VIP`. */
 const ingress = filling<LoadBalancerIngress>({ ipMode: ({ ip }) => (ip ? 'VIP' : undefined) })
 
 const status = filling<ServiceStatus>(

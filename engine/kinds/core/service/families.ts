@@ -1,5 +1,5 @@
 /**
- * IPv4, IPv6 or both: what a Service wants, what the cluster has, and what follows when nothing was said.
+ * Determines a Service's `ipFamilies` and `ipFamilyPolicy` from its spec and the cluster's Service CIDRs.
  *
  * Upstream: pkg/registry/core/service/storage/alloc.go (initIPFamilyFields)
  */
@@ -12,7 +12,7 @@ import { invalid } from '../../../api/validate/problems.ts'
 import { isExternalName } from './types.ts'
 import { addressProblems } from './validate-addresses.ts'
 
-/** What the cluster's ranges offer, the default first. */
+/** The families of the cluster's Service CIDRs, primary first. */
 export type ClusterFamilies = readonly IPFamily[]
 
 export type Settled = { readonly spec: ServiceSpec } | { readonly problems: readonly Problem[] }
@@ -34,7 +34,7 @@ const same = (spec: ServiceSpec, old: ServiceSpec, field: 'clusterIPs' | 'ipFami
 const shortened = (spec: ServiceSpec, old: ServiceSpec, field: 'clusterIPs' | 'ipFamilies'): boolean =>
   (spec[field] ?? []).length > 0 && (spec[field] ?? []).length < (old[field] ?? []).length
 
-/** Going back to one family is said by the policy; the second address then goes by itself. */
+/** A change to SingleStack drops the secondary IP and family. */
 function downgraded(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const { clusterIPs = [], ipFamilies = [] } = spec
   return {
@@ -72,7 +72,7 @@ interface Inferred {
   readonly problems: readonly Problem[]
 }
 
-/** Families follow from the addresses that were chosen. */
+/** Infers families from the requested ClusterIPs. */
 function inferred({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, cluster: ClusterFamilies): Inferred {
   const families = [...ipFamilies]
   const problems: Problem[] = []
@@ -90,7 +90,7 @@ function inferred({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, cluster: Cl
 
 const other = (family: IPFamily): IPFamily => (family === 'IPv4' ? 'IPv6' : 'IPv4')
 
-/** Without a selector nobody here makes the addresses, so both families are promised, whatever the cluster has. */
+/** A headless Service without a selector can have both families, whatever the cluster supports. */
 function bareFamilies(families: readonly IPFamily[], policy: IPFamilyPolicy, cluster: ClusterFamilies) {
   const some = families.length > 0 ? families : [cluster[0]!]
   return some.length < 2 && policy !== 'SingleStack' ? [...some, other(some[0]!)] : some
@@ -118,7 +118,7 @@ function offered(families: readonly IPFamily[], policy: IPFamilyPolicy, cluster:
   return both ? [...some, other(some[0]!)] : some
 }
 
-/** A Service that would like two families keeps what it has until someone asks for a change. */
+/** An unchanged PreferDualStack Service keeps its families. */
 const isContent = (spec: ServiceSpec, old: ServiceSpec | undefined): boolean =>
   old !== undefined &&
   spec.ipFamilyPolicy === 'PreferDualStack' &&
@@ -127,7 +127,7 @@ const isContent = (spec: ServiceSpec, old: ServiceSpec | undefined): boolean =>
   same(spec, old, 'clusterIPs') &&
   same(spec, old, 'ipFamilies')
 
-/** The spec with its families settled, or why they cannot be. */
+/** Returns the spec with its IP family fields set, or the errors. */
 export function settleFamilies(asked: ServiceSpec, old: ServiceSpec | undefined, cluster: ClusterFamilies): Settled {
   if (isExternalName(asked) || isContent(asked, old)) return { spec: asked }
   const policy = policyOf(asked, old)

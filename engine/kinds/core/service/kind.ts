@@ -1,6 +1,6 @@
 /**
- * A Service is one lasting name and address for Pods that come and go. It says which Pods are meant; the slices made from it say where
- * they are. The server gives it its addresses and ports, which no two Services share.
+ * The Service kind: a stable name and virtual IP for a set of Pods. The API server allocates its ClusterIPs and node
+ * ports.
  *
  * Upstream: pkg/registry/core/service, pkg/apis/core/{v1/defaults.go,validation}
  */
@@ -18,7 +18,9 @@ import { serviceRow } from './row.ts'
 import { validateService, validateServiceUpdate } from './validate.ts'
 import { serviceWarnings } from './warnings.ts'
 
-/** A name alone has no traffic whose policy one could set; what is no policy at all is refused all the same. */
+/**
+ * Drops `internalTrafficPolicy` from an ExternalName Service. An invalid value is kept, so that validation rejects it.
+ */
 function withoutPolicy(service: Service): Service {
   const { spec } = service
   const isIdle = spec?.type === 'ExternalName' && ['Cluster', 'Local'].includes(spec.internalTrafficPolicy ?? '')

@@ -1,6 +1,5 @@
 /**
- * Ports on every machine that no two Services share: for the Service's own ports, and for the health checks of a balancer. Asked for by
- * Services of type NodePort and LoadBalancer.
+ * The node port allocator for NodePort and LoadBalancer Services, including the health check node port.
  *
  * Upstream: pkg/registry/core/service/{portallocator,storage/alloc.go}
  */
@@ -16,13 +15,13 @@ const FIRST_PORT = 30_000
 const LAST_PORT = 32_767
 const RESERVED_PORTS = 86
 
-/** Ports on every machine that this request has taken so far. */
+/** `mine` holds the node ports that this request has allocated so far. */
 interface PortsTaken {
   readonly mine: ReadonlySet<number>
   readonly isTaken: (port: number) => boolean
 }
 
-/** Ports of all Services, by the index the store keeps of them. A new one has none yet, also where there is one of its name. */
+/** Checks whether another Service uses a port. On create, an existing Service of the same name counts as another. */
 function portsOfOthers(
   service: Service,
   old: ServiceSpec | undefined,
@@ -37,7 +36,7 @@ function portsOfOthers(
   return (port) => holders(port).some((other) => !old || ownerOf(other) !== owner)
 }
 
-/** Tried runs promise ports after those that were asked for, or above the range. */
+/** A dry run returns the port after the highest requested one, or one above the range. */
 const nextTriedPort = (mine: ReadonlySet<number>): number => (mine.size > 0 ? Math.max(...mine) : 32_768) + 1
 
 function freePort(taken: PortsTaken, context: KindContext, purpose: string): number | undefined {
@@ -53,7 +52,7 @@ function freePort(taken: PortsTaken, context: KindContext, purpose: string): num
 const anyPort = (taken: PortsTaken, context: KindContext, purpose: string): number | undefined =>
   context.dryRun ? nextTriedPort(taken.mine) : freePort(taken, context, purpose)
 
-/** Why a port that was asked for cannot be had. */
+/** Why a requested port cannot be allocated. */
 function portRefusal(port: number, taken: PortsTaken, context: KindContext): string | undefined {
   if (taken.mine.has(port)) return 'provided port is already allocated'
   if (context.dryRun) return undefined
@@ -78,7 +77,7 @@ interface PortPlan {
   readonly problem?: Problem
 }
 
-/** One port after another; equal numbers of different protocols share a port on the machine. */
+/** Allocates ports in order. Entries with the same `port` and different protocols share a node port. */
 function planPorts(
   ports: Ports,
   old: ServiceSpec | undefined,
@@ -148,7 +147,7 @@ function withHealthCheckPort(
   return { value: withField(spec, 'healthCheckNodePort', port) }
 }
 
-/** The Service, of a type that takes ports, with those that it is given. */
+/** Allocates the node ports and the health check node port. */
 export function withPorts(
   service: Service,
   spec: ServiceSpec,

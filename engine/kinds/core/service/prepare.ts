@@ -1,6 +1,5 @@
 /**
- * What a new Service becomes before it is looked at closely: it gets addresses and ports. What becomes of one that is changed is in
- * change.ts.
+ * The create strategy for Services, which allocates ClusterIPs and node ports. Updates are in update-strategy.ts.
  *
  * Upstream: pkg/registry/core/service/{strategy.go,storage/storage.go,storage/alloc.go}
  */
@@ -15,14 +14,14 @@ import { settleFamilies } from './families.ts'
 import { withPorts } from './ports.ts'
 import { isExternalName, isLoadBalancer, specOf } from './types.ts'
 
-/** The one address of a new Service under both its names. */
+/** Copies `clusterIP` to `clusterIPs`. */
 const inStep = (spec: ServiceSpec): ServiceSpec =>
   spec.clusterIP && !spec.clusterIPs?.length ? { ...spec, clusterIPs: [spec.clusterIP] } : spec
 
-/** Whether a Service may have ports on machines, also where it is given none. */
+/** Whether the type can have node ports, even if none are allocated automatically. */
 export const takesPorts = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || isLoadBalancer(spec)
 
-/** The spec with everything that only the server can give. */
+/** Sets the IP families and allocates ClusterIPs and node ports. */
 export function allocated(
   service: Service,
   spec: ServiceSpec,

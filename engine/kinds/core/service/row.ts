@@ -1,4 +1,8 @@
-/** One line of `kubectl get services`. Upstream: pkg/printers/internalversion/printers.go (printService) */
+/**
+ * The table cells of `kubectl get services`.
+ *
+ * Upstream: pkg/printers/internalversion/printers.go (printService)
+ */
 import type { Cell } from '../../../api/kind.ts'
 import type { Service, ServicePort } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'

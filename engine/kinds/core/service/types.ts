@@ -1,4 +1,4 @@
-/** What a Service's type asks for: an address, ports on every machine, a port for health checks. */
+/** What each Service type needs: a ClusterIP, node ports or a health check node port. */
 import type { Service, ServiceSpec } from '../../../api/types.generated.ts'
 
 export const NO_SPEC: ServiceSpec = {}
@@ -16,13 +16,13 @@ export const needsClusterIP = (spec: ServiceSpec): boolean => !isExternalName(sp
 export const needsNodePort = ({ type, allocateLoadBalancerNodePorts }: ServiceSpec): boolean =>
   type === 'NodePort' || (type === 'LoadBalancer' && allocateLoadBalancerNodePorts !== false)
 
-/** Traffic that must stay on its machine needs a way to ask which machines have anyone to take it. */
+/** With `externalTrafficPolicy: Local`, the load balancer must probe which nodes have endpoints. */
 export const needsHealthCheckPort = (spec: ServiceSpec): boolean =>
   isLoadBalancer(spec) && spec.externalTrafficPolicy === 'Local'
 
 export const isExternal = ({ type, externalIPs = [] }: ServiceSpec): boolean =>
   type === 'NodePort' || type === 'LoadBalancer' || (type === 'ClusterIP' && externalIPs.length > 0)
 
-/** Every port on the machines that a Service holds. */
+/** All node ports that a Service holds. */
 export const nodePortsOf = ({ spec = {} }: Service): readonly number[] =>
   [...(spec.ports ?? []).map(({ nodePort }) => nodePort ?? 0), spec.healthCheckNodePort ?? 0].filter((port) => port > 0)

@@ -1,5 +1,5 @@
 /**
- * A Service's own addresses and families, as far as they can be judged without knowing the cluster.
+ * Validation of a Service's ClusterIPs and IP families, as far as it does not depend on the cluster's configuration.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateServiceClusterIPsRelatedFields)
  */
@@ -13,7 +13,7 @@ import { isExternalName, isHeadless } from './types.ts'
 const ADDRESSES = 'spec.clusterIPs'
 const FAMILIES: readonly string[] = ['IPv4', 'IPv6']
 
-/** One address stands in two places. */
+/** `clusterIP` must equal the first of `clusterIPs`. */
 function inStep({ clusterIP, clusterIPs = [] }: ServiceSpec): readonly Problem[] {
   if (!clusterIP) {
     return clusterIPs.length === 0
@@ -37,7 +37,7 @@ function families({ ipFamilies = [] }: ServiceSpec): readonly Problem[] {
 const policy = ({ ipFamilyPolicy: value }: ServiceSpec): readonly Problem[] =>
   value === undefined ? FINE : oneOf('PreferDualStack', 'RequireDualStack', 'SingleStack')(value, 'spec.ipFamilyPolicy')
 
-/** `None` alone, or addresses. */
+/** Either `None` alone, or IP addresses. */
 function addresses({ clusterIPs = [] }: ServiceSpec): readonly Problem[] {
   if (clusterIPs[0] !== 'None') return clusterIPs.flatMap((address, index) => ip(address, `${ADDRESSES}[${index}]`))
   return clusterIPs.length > 1 ? [invalid(ADDRESSES, clusterIPs, "'None' must be the first and only value")] : FINE

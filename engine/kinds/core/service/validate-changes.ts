@@ -1,7 +1,8 @@
 /**
- * What of a Service stays: its first address and family, its balancer's class, its port for health checks.
+ * A Service's immutable fields: the primary ClusterIP and IP family, `loadBalancerClass` and `healthCheckNodePort`.
  *
- * Upstream: pkg/apis/core/validation/validation.go (validateUpgradeDowngradeClusterIPs, validateUpgradeDowngradeIPFamilies)
+ * Upstream: pkg/apis/core/validation/validation.go (validateUpgradeDowngradeClusterIPs,
+ * validateUpgradeDowngradeIPFamilies)
  */
 import type { Problem } from '../../../api/problem.ts'
 import type { ServiceSpec } from '../../../api/types.generated.ts'
@@ -11,7 +12,7 @@ import { isExternalName, isHeadless, isLoadBalancer, needsHealthCheckPort } from
 
 const ONCE = 'may not change once set'
 
-/** The second of two may go, when the policy says that there is to be one. */
+/** The secondary entry can be released only with `ipFamilyPolicy: SingleStack`. */
 function secondGone(spec: ServiceSpec, left: number, what: string): readonly Problem[] {
   return left === 1 && spec.ipFamilyPolicy !== 'SingleStack'
     ? [

@@ -1,5 +1,5 @@
 /**
- * What a Service may say, and what of it stays.
+ * Validation of Services.
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate)
  */
@@ -35,7 +35,7 @@ const notHeadless: Check<ServiceSpec> = (spec) =>
 
 const NOT_OF_EXTERNAL_NAME = ['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'] as const
 
-/** Another name for somewhere else has no address of its own. */
+/** An ExternalName Service cannot have ClusterIP fields. */
 const externalName: Check<ServiceSpec> = (spec) => {
   if (!isExternalName(spec)) return FINE
   const name = (spec.externalName ?? '').replace(/\.$/, '')
@@ -81,7 +81,7 @@ const affinity: Check<ServiceSpec> = ({ sessionAffinity, sessionAffinityConfig: 
   return seconds === undefined ? FINE : affinityTime(seconds, field)
 }
 
-/** A problem of the address, else one of where it lies. */
+/** Checks the syntax first, then that the IP is not a special address. */
 const externalIP: Check<string> = (text, path) => {
   const wrong = ip(text, path)
   return wrong.length > 0 ? wrong : ordinaryIP(text, path)
@@ -94,7 +94,7 @@ const noNodePorts: Check<ServiceSpec> = ({ type, ports: list = [] }) =>
       )
     : FINE
 
-/** The same port twice, on the machines and then on the Service itself. */
+/** Node ports and Service ports must each be unique per protocol. */
 const portsOnce: Check<ServiceSpec> = ({ ports: list = [] }) => {
   const nodePorts = new Set<string>()
   const own = new Set<string>()
@@ -119,7 +119,7 @@ const ONLY_BALANCED = "may only be used when `type` is 'LoadBalancer'"
 
 const RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges'
 
-/** Once they stood in an annotation, between commas. Spaces around a range are still let pass. */
+/** The ranges can also come from a comma-separated legacy annotation. Surrounding spaces are allowed. */
 function sourceRanges({ metadata: { annotations }, spec = NO_SPEC }: Service): readonly Problem[] {
   const { loadBalancerSourceRanges: ranges = [] } = spec
   const noted = ranges.length === 0 ? annotations?.[RANGES] : undefined
@@ -192,7 +192,7 @@ const afterRanges = all<ServiceSpec>(
 const HINTS = 'service.kubernetes.io/topology-aware-hints'
 const MODE = 'service.kubernetes.io/topology-mode'
 
-/** One wish in an old annotation and a new one must be the same. */
+/** The deprecated and the current topology annotation must agree. */
 function topology({ metadata: { annotations = {} } }: Service): readonly Problem[] {
   const hints = annotations[HINTS]
   const mode = annotations[MODE]

@@ -1,2 +1,2 @@
-/** Stands for the cluster's certificate; nothing here is encrypted. */
+/** A placeholder for the cluster's CA certificate. */
 export const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nMIIkubefold\n-----END CERTIFICATE-----\n'

@@ -1,5 +1,5 @@
 /**
- * A ServiceAccount is who a program is. Every namespace has one called `default`, and a Pod that names none runs as that one.
+ * The ServiceAccount kind: the identity of a workload. A Pod that names none runs as its namespace's `default`.
  *
  * Upstream: pkg/registry/core/serviceaccount
  */
@@ -9,7 +9,7 @@ import { defineKind } from '../../../api/kind.ts'
 import type { ServiceAccount } from '../../../api/types.generated.ts'
 import { AGE, age, NAME } from '../../columns.ts'
 
-/** Of the Secrets that it may use only the names are kept. */
+/** Keeps only the names in `secrets`. */
 const namesOnly = filling<ServiceAccount>(
   {},
   {

@@ -1,6 +1,6 @@
 /**
- * An EndpointSlice lists some of the addresses behind a Service, at most a hundred, so that one Pod coming or going changes a small
- * object and not a huge one. kube-proxy and the cluster's DNS read nothing else to find where traffic can go.
+ * The EndpointSlice kind: a subset of a Service's endpoints, 100 by default, so that a Pod change updates only a small
+ * object. kube-proxy and CoreDNS read these.
  *
  * Upstream: pkg/registry/discovery/endpointslice, pkg/apis/discovery/{v1/defaults.go,validation}
  */
@@ -12,7 +12,7 @@ import type { EndpointSlice } from '../../../api/types.generated.ts'
 import { AGE, age, firstThree, NAME, text, UNSET } from '../../columns.ts'
 import { validateEndpointSlice, validateEndpointSliceUpdate } from './validate.ts'
 
-/** Everything but its own generation and bookkeeping is what a slice wants to say. */
+/** There is no spec, so any change to the content or the labels increments the generation. */
 function bumpsGeneration(slice: EndpointSlice, old: EndpointSlice): boolean {
   return !(
     equalJson(slice.endpoints, old.endpoints) &&

@@ -1,5 +1,5 @@
 /**
- * What an EndpointSlice may list.
+ * Validation of EndpointSlices.
  *
  * Upstream: pkg/apis/discovery/validation/validation.go
  */
@@ -32,7 +32,7 @@ const addressOf =
     return join(wrong, ordinaryIP(text, path))
   }
 
-/** A full domain name has a dot in it; one at the end is let pass. */
+/** An FQDN needs at least two segments and may have a trailing dot. */
 const domain: Check<string> = (text, path) => {
   if (text === '') return [required(path)]
   const name = text.replace(/\.$/, '')
@@ -64,7 +64,7 @@ interface Named {
   readonly name: string
 }
 
-/** Hints name zones or nodes, each once and not too many. */
+/** Zone and node hints must be unique and are limited in number. */
 const hints =
   (format: Check<string>): Check<readonly Named[]> =>
   (list, path) => {
@@ -125,7 +125,7 @@ const whole = (slice: EndpointSlice, look: boolean): readonly Problem[] => [
 
 export const validateEndpointSlice = (slice: EndpointSlice): readonly Problem[] => whole(slice, true)
 
-/** Endpoints that are the same as before are as good as before. */
+/** Unchanged endpoints are not validated again. */
 export const validateEndpointSliceUpdate = (slice: EndpointSlice, old: EndpointSlice): readonly Problem[] => [
   ...whole(slice, !equalJson(slice.endpoints, old.endpoints)),
   ...unchanged('addressType', slice.addressType, old.addressType),

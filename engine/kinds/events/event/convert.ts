@@ -1,11 +1,11 @@
 /**
- * The same event under its two spellings. One is stored; the other is what a client of the other group reads.
+ * Converts Events between core/v1, which is stored, and events.k8s.io/v1.
  *
  * Upstream: pkg/apis/events/v1/conversion.go
  */
 import type { Event, EventsV1Event } from '../../../api/types.generated.ts'
 
-/** New name to old name. */
+/** Maps events.k8s.io field names to core ones. */
 const NAMES: Readonly<Record<string, string>> = {
   note: 'message',
   regarding: 'involvedObject',
@@ -26,7 +26,7 @@ const renamed = (object: object, names: Readonly<Record<string, string>>): objec
 export const toCoreEvent = (event: EventsV1Event): Event =>
   ({ involvedObject: {}, ...renamed(event, NAMES), apiVersion: 'v1' }) as Event
 
-/** Here nobody says that there is no reporter, or no instance of it. */
+/** events.k8s.io omits empty reporter fields. */
 const withoutNobody = ({ reportingComponent, reportingInstance, ...event }: Event): object => ({
   ...(reportingComponent && { reportingComponent }),
   ...(reportingInstance && { reportingInstance }),

@@ -1,5 +1,5 @@
 /**
- * Events in their newer group, which asks more of the one who writes: an action, a reporter, and a time with microseconds.
+ * The Event kind in events.k8s.io, which requires an action, a reporting controller and an `eventTime`.
  *
  * Upstream: pkg/apis/events/v1, pkg/apis/core/validation/events.go
  */

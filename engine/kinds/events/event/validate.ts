@@ -1,5 +1,5 @@
 /**
- * What an event may say in the newer group, and that it may say it only once: but for its series nothing changes.
+ * Validation of events.k8s.io Events. Only `series` can be updated.
  *
  * Upstream: pkg/apis/core/validation/events.go
  */
@@ -26,7 +26,7 @@ function seriesProblems({ series }: Event): readonly Problem[] {
 const needsUnset = (field: string, isSet: boolean): readonly Problem[] =>
   isSet ? [invalid(field, '', 'needs to be unset')] : FINE
 
-/** What both groups ask of an event. */
+/** The checks that both API groups share. */
 export const validateLegacy = (object: EventsV1Event): readonly Problem[] => legacyProblems(toCoreEvent(object))
 
 export function validateEventsV1(object: EventsV1Event): readonly Problem[] {
@@ -43,7 +43,7 @@ export function validateEventsV1(object: EventsV1Event): readonly Problem[] {
   ]
 }
 
-/** In upstream's order, in which one name stands twice. */
+/** In upstream's order, which lists `reason` twice. */
 const FIXED = [
   'involvedObject',
   'reason',
@@ -61,7 +61,7 @@ const FIXED = [
   'reportingInstance',
 ] as const
 
-/** Everything that nobody set is shown too. */
+/** Converts a value to the internal form that errors quote, with zero values. */
 const shownAs: Readonly<Record<string, (value: never) => unknown>> = {
   involvedObject: (reference = {}) => internalForm('ObjectReference', reference),
   related: (reference) => reference && internalForm('ObjectReference', reference),

@@ -1,5 +1,5 @@
 /**
- * An Ingress leads requests from outside to Services, by host and path.
+ * The Ingress kind, which routes external HTTP requests to Services by host and path.
  *
  * Upstream: pkg/registry/networking/ingress
  */
@@ -11,7 +11,7 @@ import { validateIngress, validateIngressUpdate } from './validate.ts'
 
 const MOST_HOSTS = 3
 
-/** Rules for every host are not told beside named ones, but count among those left out. */
+/** Rules without a host are not listed next to named hosts, but count toward "more". */
 function hosts(rules: readonly IngressRule[]): string {
   const named = rules.filter(({ host }) => host).slice(0, MOST_HOSTS)
   const isMore = named.length === MOST_HOSTS && named.at(-1) !== rules.at(-1)

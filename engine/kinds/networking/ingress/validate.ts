@@ -1,5 +1,5 @@
 /**
- * What an Ingress may say: hosts and paths that a request can have, and a Service or other object behind each.
+ * Validation of Ingresses: hosts, paths, backends and TLS.
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressCreate)
  */
@@ -52,7 +52,7 @@ const NOT_AT_THE_END = ['/..', '/.']
 const absolute: Check<string> = (text, path) =>
   text.startsWith('/') ? FINE : [invalid(path, text, 'must be an absolute path')]
 
-/** A path that is compared must be written in the one way in which requests have it. */
+/** Exact and Prefix paths must be normalized. */
 const plainPath: Check<string> = (text, path) => [
   ...absolute(text, path),
   ...NOT_WITHIN.filter((part) => text.includes(part)).map((part) => invalid(path, text, `must not contain '${part}'`)),

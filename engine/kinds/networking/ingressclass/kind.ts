@@ -1,5 +1,5 @@
 /**
- * An IngressClass says which controller looks after an Ingress.
+ * The IngressClass kind, which names the controller that implements an Ingress.
  *
  * Upstream: pkg/registry/networking/ingressclass, pkg/apis/networking/v1/defaults.go
  */

@@ -1,5 +1,5 @@
 /**
- * Which controller an IngressClass may name, and where the parameters for it lie.
+ * Validation of an IngressClass's controller name and parameters reference.
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressClass)
  */
@@ -28,7 +28,7 @@ export const domainPrefixed: Check<string> = (text, path) => {
   ]
 }
 
-/** An object of any kind, by name. */
+/** Validates a TypedLocalObjectReference. */
 export const typedReference = all<{ readonly apiGroup?: string; readonly kind: string; readonly name: string }>(
   at('apiGroup', like(dnsSubdomain)),
   need('kind', like(pathSegment)),

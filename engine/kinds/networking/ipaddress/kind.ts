@@ -1,4 +1,4 @@
-/** An IPAddress says who has an address: most are made by the server, one for each address of a Service. */
+/** The IPAddress kind, which records the owner of an allocated IP. The API server creates one for each ClusterIP. */
 import { defineKind } from '../../../api/kind.ts'
 import type { IPAddress } from '../../../api/types.generated.ts'
 import { canonicalIPText } from '../../../api/validate/addresses.ts'

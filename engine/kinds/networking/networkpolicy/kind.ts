@@ -1,5 +1,5 @@
 /**
- * A NetworkPolicy says who may talk to the Pods it selects, and to whom they may.
+ * The NetworkPolicy kind, which restricts the ingress and egress traffic of the Pods that it selects.
  *
  * Upstream: pkg/registry/networking/networkpolicy, pkg/apis/networking/v1/defaults.go
  */

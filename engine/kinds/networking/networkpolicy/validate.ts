@@ -1,5 +1,5 @@
 /**
- * Whom a NetworkPolicy may speak of: Pods and namespaces by their labels, or blocks of addresses, and the ports between them.
+ * Validation of NetworkPolicies: peers, IP blocks, ports and policy types.
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateNetworkPolicySpec)
  */

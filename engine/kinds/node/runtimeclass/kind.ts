@@ -1,5 +1,5 @@
 /**
- * A RuntimeClass names another way to run containers, such as one machine for each Pod.
+ * The RuntimeClass kind, which selects a container runtime handler, such as a VM-based sandbox.
  *
  * Upstream: pkg/registry/node/runtimeclass
  */

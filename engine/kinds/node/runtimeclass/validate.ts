@@ -1,5 +1,5 @@
 /**
- * What a RuntimeClass may say. Its handler stays, because Pods were placed for it.
+ * Validation of RuntimeClasses. The handler is immutable.
  *
  * Upstream: pkg/apis/node/validation/validation.go
  */

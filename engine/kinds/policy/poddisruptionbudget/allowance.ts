@@ -1,6 +1,6 @@
 /**
- * What a budget says about itself in one word: whether a Pod may go now. Both the controller, which counts, and the eviction that takes from the
- * count say it.
+ * The DisruptionAllowed condition of a PodDisruptionBudget. Both the disruption controller and the eviction subresource
+ * update it.
  *
  * Upstream: pkg/apis/policy/helper.go, staging/src/k8s.io/component-helpers/apps/poddisruptionbudget
  */
@@ -9,7 +9,7 @@ import { type Millis, timestamp } from '../../../std/time.ts'
 
 const TYPE = 'DisruptionAllowed'
 
-/** The status with its condition as the number of allowed disruptions has it, or with `failure` in its place. */
+/** Sets the condition from `disruptionsAllowed`, or reports `failure` as SyncFailed. */
 export function withAllowance(
   { metadata }: PodDisruptionBudget,
   status: PodDisruptionBudgetStatus,

@@ -1,5 +1,5 @@
 /**
- * A PodDisruptionBudget says how many Pods must stay while others are moved away.
+ * The PodDisruptionBudget kind, which limits how many Pods voluntary evictions can take down at once.
  *
  * Upstream: pkg/registry/policy/poddisruptionbudget
  */

@@ -1,5 +1,5 @@
 /**
- * How a budget may be said: as the Pods that must stay or as those that may go, counted or as a share.
+ * Validation of PodDisruptionBudgets: either `minAvailable` or `maxUnavailable`, as a number or a percentage.
  *
  * Upstream: pkg/apis/policy/validation/validation.go
  */

@@ -1,6 +1,6 @@
 /**
- * A ClusterRole that is the sum of others: all that carry certain labels, so that whoever brings a new kind of resource says in a role of
- * its own what viewers and editors may do with it.
+ * ClusterRole aggregation: a role's rules are the union of the ClusterRoles that its selectors match. This lets
+ * extensions add rules to `view`, `edit` and `admin`.
  *
  * Upstream: pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go
  */
@@ -13,7 +13,7 @@ export const AGGREGATOR = 'clusterrole-aggregation-controller'
 const withoutTwice = (rules: readonly PolicyRule[]): readonly PolicyRule[] =>
   rules.filter((rule, i) => rules.findIndex((other) => equalJson(rule, other)) === i)
 
-/** The rules of all that it is the sum of; `roles` are in the order of their names. */
+/** `roles` must be sorted by name. */
 export function sumOf(
   { metadata, aggregationRule }: ClusterRole,
   roles: readonly ClusterRole[],
@@ -25,7 +25,7 @@ export function sumOf(
   return withoutTwice(parts.flatMap(({ rules }) => rules ?? []))
 }
 
-/** What is applied to it. */
+/** The apply configuration that sets the aggregated rules. */
 export const summed = ({ apiVersion, kind, metadata: { name } }: ClusterRole, rules: readonly PolicyRule[]) => ({
   apiVersion,
   kind,

@@ -1,5 +1,5 @@
 /**
- * Roles, of a namespace and of the whole cluster: what may be done.
+ * The Role and ClusterRole kinds: sets of RBAC permissions.
  *
  * Upstream: pkg/registry/rbac/{role,clusterrole}
  */

@@ -1,5 +1,5 @@
 /**
- * What a rule of a role must say: about resources of groups, or about paths, never about both.
+ * Validation of Roles and ClusterRoles. A rule covers either resources or non-resource URLs.
  *
  * Upstream: pkg/apis/rbac/validation/validation.go
  */

@@ -1,5 +1,5 @@
 /**
- * Bindings, of a namespace and of the whole cluster: who has a role.
+ * The RoleBinding and ClusterRoleBinding kinds, which grant a role to subjects.
  *
  * Upstream: pkg/registry/rbac/{rolebinding,clusterrolebinding}, pkg/apis/rbac/v1/defaults.go
  */
@@ -15,7 +15,7 @@ const GROUP = 'rbac.authorization.k8s.io'
 
 export const PEOPLE = ['User', 'Group']
 
-/** An empty group counts as none. */
+/** An empty `apiGroup` counts as unset. */
 const inGroup = <T extends { readonly apiGroup?: string }>(one: T): T =>
   one.apiGroup ? one : { ...one, apiGroup: GROUP }
 

@@ -1,5 +1,5 @@
 /**
- * Who may be bound to which role. What a binding grants never changes: that is another binding.
+ * Validation of RoleBindings and ClusterRoleBindings. `roleRef` is immutable.
  *
  * Upstream: pkg/apis/rbac/validation/validation.go
  */

@@ -1,5 +1,5 @@
 /**
- * A PriorityClass gives a number a name: how important a Pod is.
+ * The PriorityClass kind, which maps a name to a Pod priority.
  *
  * Upstream: pkg/registry/scheduling/priorityclass, pkg/apis/scheduling/v1/defaults.go
  */

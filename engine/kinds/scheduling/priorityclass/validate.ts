@@ -1,5 +1,5 @@
 /**
- * Which number a priority may be. The highest ones, and names that begin with `system-`, belong to the cluster.
+ * Validation of PriorityClasses. The highest values and the `system-` prefix are reserved.
  *
  * Upstream: pkg/apis/scheduling/validation/validation.go
  */
@@ -47,7 +47,7 @@ export const validatePriorityClass = (object: PriorityClass): readonly Problem[]
   ...policy(object.preemptionPolicy ?? '', 'preemptionPolicy'),
 ]
 
-/** Pods carry the number with them, so a class never gets another one. */
+/** The value is immutable, because Pods hold a copy of it. */
 export const validatePriorityClassUpdate = (object: PriorityClass, old: PriorityClass): readonly Problem[] => [
   ...(object.value === old.value ? FINE : [forbidden('value', 'may not be changed in an update.')]),
   ...unchanged('preemptionPolicy', object.preemptionPolicy, old.preemptionPolicy),

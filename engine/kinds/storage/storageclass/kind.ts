@@ -1,5 +1,5 @@
 /**
- * A StorageClass says who makes volumes, and how.
+ * The StorageClass kind: the provisioner and parameters for dynamically provisioned volumes.
  *
  * Upstream: pkg/registry/storage/storageclass, pkg/apis/storage/v1/defaults.go
  */

@@ -1,5 +1,5 @@
 /**
- * What a StorageClass may say. All but its permission to grow is settled when it is made.
+ * Validation of StorageClasses. The provisioner, parameters, reclaim policy and binding mode are immutable.
  *
  * Upstream: pkg/apis/storage/validation/validation.go
  */
@@ -46,11 +46,11 @@ const term: Check<TopologySelectorTerm> = ({ matchLabelExpressions: list = [] },
     return [...requirement(expression, at), ...(isAgain ? [duplicate(`${at}.key`, expression.key)] : FINE)]
   })
 
-/** Terms mean the same when they ask for the same values, in whatever order. */
+/** Normalizes a term, so that the order of its values does not matter. */
 const meaning = ({ matchLabelExpressions: list = [] }: TopologySelectorTerm): object =>
   Object.fromEntries(list.map(({ key, values }) => [key, itemsOf(values).toSorted()]))
 
-/** A term that asks for nothing is said to repeat each of the list. */
+/** As upstream, an empty term counts as a duplicate of every term in the list. */
 function sameBefore(terms: readonly TopologySelectorTerm[], index: number): number {
   const own = meaning(terms[index]!)
   const before = terms.slice(0, index).filter((other) => equalJson(meaning(other), own)).length

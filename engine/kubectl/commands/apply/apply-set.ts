@@ -1,8 +1,9 @@
 /**
- * `apply --prune --applyset NAME`: a Secret or a ConfigMap remembers which kinds were applied together and where, and each of the objects
- * carries its mark. What carries the mark and is not among the manifests any more goes.
+ * ApplySet-based pruning (`apply --prune --applyset NAME`). A parent object records the kinds and namespaces of the
+ * set, and each member carries the part-of label. Members that are no longer in the manifests are deleted.
  *
- * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/applyset.go, applyset_pruner.go. Left out: the older note of resources instead of kinds.
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/applyset.go, applyset_pruner.go
+ * Left out: the deprecated contains-group-resources annotation.
  */
 import { encodeBase64 } from '../../../std/base64.ts'
 import { sha256 } from '../../../std/digests.ts'
@@ -25,17 +26,16 @@ const ID = 'applyset.kubernetes.io/id'
 const PART_OF = 'applyset.kubernetes.io/part-of'
 const IS_PARENT = 'applyset.kubernetes.io/is-parent-type'
 
-/** What a set holds: kinds by group, such as `Deployment.apps`, and the namespaces with objects of theirs. */
+/** The group kinds, such as `Deployment.apps`, and the namespaces of a set's members. */
 interface Extent {
   readonly kinds: readonly string[]
   readonly namespaces: readonly string[]
 }
 
 export interface ApplySet {
-  /** The object that stands for all. */
   readonly parent: Target
   readonly id: string
-  /** What it held before. */
+  /** The scope recorded by the previous apply. */
   readonly before: Extent
   readonly now: Extent
 }
@@ -46,7 +46,7 @@ function idOf({ name, namespace, resource }: Target): string {
   return `applyset-${text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}-v1`
 }
 
-/** The parent as --applyset names it: `NAME` of a Secret, or `TYPE/NAME`. */
+/** Parses --applyset: the `NAME` of a Secret, or `TYPE/NAME`. */
 function parentOf({ flags, session }: Invocation): Target | Refusal {
   const text = flags.text('applyset')
   const slash = text.indexOf('/')
@@ -61,7 +61,7 @@ function parentOf({ flags, session }: Invocation): Target | Refusal {
 
 const USUAL = ['secrets', 'configmaps']
 
-/** Custom resources may stand for a set when their definition says so. */
+/** A custom resource can be a parent if its CRD has the is-parent-type label. */
 function isPermitted({ session }: Invocation, resource: Resource): boolean | Refusal {
   if (USUAL.includes(resourceName(resource))) return true
   const path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
@@ -70,7 +70,7 @@ function isPermitted({ session }: Invocation, resource: Resource): boolean | Ref
   return isList(list.items) && list.items.some((item) => textAt(item, 'metadata', 'name') === resourceName(resource))
 }
 
-/** The set that is meant, before anything is asked of it; undefined without --applyset. */
+/** The parent reference, not yet fetched. Undefined without --applyset. */
 export function applySetOf(invocation: Invocation): Target | Refusal | undefined {
   return invocation.flags.given('applyset') ? parentOf(invocation) : undefined
 }
@@ -84,7 +84,7 @@ export function applySetProblem(invocation: Invocation, { resource, namespace }:
   return permitted ? undefined : refuse(`resource ${goQuote(about)} is not permitted as an ApplySet parent`)
 }
 
-/** With --applyset, what picks objects otherwise may not be given. */
+/** --applyset excludes the other flags that select objects to prune. */
 export function applySetConflict({ flags }: Invocation): Refusal | undefined {
   const other = flags.on('all') ? 'all' : flags.text('selector') ? 'selector' : 'prune-allowlist'
   return flags.given(other) ? refuse(`--${other} is incompatible with --applyset`) : undefined
@@ -92,7 +92,7 @@ export function applySetConflict({ flags }: Invocation): Refusal | undefined {
 
 const parts = (text: string): readonly string[] => text.split(',').filter(Boolean)
 
-/** What the parent remembers, or why it is none of ours. */
+/** Validates the parent's annotations and label, and returns the scope that they record. */
 function extentOf({ resource, name, namespace }: Target, object: TreeMap, id: string): Extent | Refusal {
   const about = `ApplySet parent object ${goQuote(`${resource.plural}.${resource.group}/${name}`)}`
   const notes = mapAt(object, 'metadata', 'annotations')
@@ -118,7 +118,7 @@ const NOTHING: Extent = { kinds: [], namespaces: [] }
 
 const listText = (items: readonly string[]): string => [...new Set(items)].sort().join(',')
 
-/** Writes down what the set holds. */
+/** Records the scope on the parent with server-side apply. */
 function remember(invocation: Invocation, set: ApplySet, extent: Extent, dryRun: DryRun): Refusal | undefined {
   if (dryRun === 'client') return undefined
   const { parent, id } = set
@@ -151,7 +151,7 @@ function remember(invocation: Invocation, set: ApplySet, extent: Extent, dryRun:
   return isRefusal(written) ? refuse(`failed to update ApplySet: ${messageOf(written)}`) : undefined
 }
 
-/** Before anything is applied the parent knows of all kinds there may be, so that nothing is lost when it ends halfway. */
+/** Records the union of the old and new scopes before applying, so that an interrupted apply orphans no members. */
 export function openApplySet(
   invocation: Invocation,
   parent: Target,
@@ -174,7 +174,7 @@ export function openApplySet(
   return remember(invocation, set, all, dryRun) ?? set
 }
 
-/** The manifest with the mark of its set. */
+/** Adds the part-of label to a manifest. */
 export function marked(target: Target, parent: Target): Target | Refusal {
   if (treeAt(target.object, 'metadata', 'labels', PART_OF) !== undefined)
     return refuse(`ApplySet label ${goQuote(PART_OF)} already set in input data`)
@@ -182,7 +182,7 @@ export function marked(target: Target, parent: Target): Target | Refusal {
   return { ...target, object }
 }
 
-/** All that carries the mark and was not applied this time. */
+/** Lists the members that were not applied in this run. */
 function leftOver(
   { session }: Invocation,
   { id, before }: ApplySet,

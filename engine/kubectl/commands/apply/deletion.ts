@@ -1,4 +1,4 @@
-/** How `apply` deletes what it must: by --cascade and --grace-period. */
+/** Builds the DeleteOptions for `kubectl apply` from --cascade and --grace-period. */
 import type { TreeMap } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import type { DryRun } from '../../printers/output.ts'

@@ -1,4 +1,7 @@
-/** `kubectl apply view-last-applied`, `set-last-applied`, `edit-last-applied`: the note that apply leaves on each object. */
+/**
+ * `kubectl apply view-last-applied`, `set-last-applied` and `edit-last-applied`: read and write the
+ * last-applied-configuration annotation.
+ */
 import { goJsonOf } from '../../../std/go-value.ts'
 import { type TreeMap, treeAt, withTreeAt } from '../../../std/tree.ts'
 import { formatYaml } from '../../../std/yaml.ts'
@@ -33,7 +36,7 @@ function view(invocation: Invocation): Ending {
   const texts: string[] = []
   for (const { object } of found.targets) {
     const note = noteOf(object)
-    // Upstream loses its own complaint.
+    // Upstream discards its error for a missing annotation.
     if (note !== undefined) texts.push(note)
   }
   if (found.refusals.length > 0) return severalRefusals(found.refusals)
@@ -139,7 +142,7 @@ function edit(invocation: Invocation): Ending {
   return openEditor(invocation, notes, aboutTarget(noted[0]), {}, HEADING)
 }
 
-/** What was saved becomes the note. */
+/** Writes the edited documents to the annotation. */
 function saveNotes(invocation: Invocation, edited: readonly Target[]): Refusal | undefined {
   const { flags, session } = invocation
   const fieldValidation = fieldValidationOf(flags)

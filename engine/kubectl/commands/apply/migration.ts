@@ -1,6 +1,6 @@
 /**
- * From apply on this side to apply on the server: fields that an earlier `kubectl apply` owns go over to the one with --server-side, so that what
- * is dropped from the manifest can go from the object, too.
+ * Migrates managed fields from client-side apply to server-side apply, so that a field removed from the manifest is
+ * also removed from the object.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go, staging/src/k8s.io/client-go/util/csaupgrade
  */
@@ -13,7 +13,7 @@ import { LAST_APPLIED } from '../create/generator.ts'
 const SERVER_SIDE = 'kubectl'
 const NOTE_KEEPER = 'kubectl-last-applied'
 
-/** Sends the manifest again, as it was sent before. */
+/** Repeats the server-side apply request. */
 type Apply = () => TreeMap | Refusal
 
 interface Migration {
@@ -28,7 +28,7 @@ const entriesOf = (object: TreeMap): readonly TreeMap[] => {
   return isList(entries) ? entries.filter(isMap) : []
 }
 
-/** Who owns the note of what was applied last. */
+/** The managedFields entries that own the last-applied-configuration annotation. */
 const ownersOfNote = (object: TreeMap, operation: 'Apply' | 'Update'): readonly TreeMap[] =>
   entriesOf(object).filter(
     (entry) =>
@@ -43,7 +43,7 @@ const union = (a: Tree | undefined, b: Tree | undefined): Tree =>
       )
     : (a ?? b ?? null)
 
-/** The entries after all that `old` owned belongs to `manager`. */
+/** Transfers all fields owned by `old` to `manager`. */
 function handedOver(entries: readonly TreeMap[], old: Tree | undefined, manager: string): readonly TreeMap[] {
   const isOld = (entry: TreeMap): boolean => entry.manager === old && entry.operation === 'Update' && !entry.subresource
   const isNew = (entry: TreeMap): boolean => entry.manager === manager && entry.operation === 'Apply'
@@ -55,7 +55,7 @@ function handedOver(entries: readonly TreeMap[], old: Tree | undefined, manager:
   )
 }
 
-/** The note gets an owner of its own, or it would go with the fields of the old one. */
+/** Gives the annotation its own field manager. Otherwise it would be pruned with the old manager's fields. */
 function keepNote({ session, target, manager, query }: Migration, object: TreeMap): TreeMap | Refusal {
   const note = treeAt(object, 'metadata', 'annotations', LAST_APPLIED)
   if (manager !== SERVER_SIDE || note === undefined || ownersOfNote(object, 'Apply').length > 0) return object
@@ -95,7 +95,7 @@ function handOver({ session, target, manager, query }: Migration, object: TreeMa
 
 const AGAIN = 'This is non-fatal and will be retried next time you apply. Error:'
 
-/** The applied object, with the fields of earlier applies under the new manager. What fails is only warned of. */
+/** Migrates the applied object's managed fields and applies it again. Failures produce only warnings. */
 export function migrated(migration: Migration, applied: TreeMap, apply: Apply): TreeMap {
   const failed = (what: string, refusal: Refusal): TreeMap => {
     warn(migration.session, `${what}. ${AGAIN} ${messageOf(refusal)}`)

@@ -1,5 +1,6 @@
 /**
- * `apply --prune`: what was applied once, is picked by the same selector and is not among the manifests any more, goes.
+ * `kubectl apply --prune`: deletes previously applied objects that match the selector and are no longer in the
+ * manifests.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/prune.go
  */
@@ -13,7 +14,7 @@ import { getListing, itemsOf, type Target, targetOf, targetPath } from '../../ta
 import { LAST_APPLIED } from '../create/generator.ts'
 import { deletionOf } from './deletion.ts'
 
-/** What an apply has touched: that stays. */
+/** The objects and namespaces that an apply visited. Visited objects are not pruned. */
 export interface Visited {
   readonly uids: readonly string[]
   readonly namespaces: readonly string[]
@@ -26,14 +27,14 @@ const EVERYWHERE = 'core/v1/Namespace core/v1/PersistentVolume'
 const OUTLIVED =
   'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.'
 
-/** Nobody can say where objects of a kind are. */
+/** The error for a kind that has no REST mapping. */
 function unmapped(refusal: Refusal, { group, version, kind }: Readonly<Record<'group' | 'version' | 'kind', string>>) {
   const isNamespaced = !EVERYWHERE.includes(`/${kind}`)
   const about = `invalid resource ${group}/${version}, Kind=${kind}, Namespaced=${isNamespaced}`
   return refuse(`error retrieving RESTMappings to prune: ${about}: ${messageOf(refusal)}`)
 }
 
-/** The kinds that may be pruned: those that were asked for, or those that people apply most. */
+/** The resources in --prune-allowlist, or the default allowlist. */
 export function kindsToPrune({ flags, session }: Invocation): readonly Resource[] | Refusal {
   const asked = flags.list('prune-allowlist')
   if (asked.length === 0) klog(session, 'W', 'prune.go:71', OUTLIVED)
@@ -59,7 +60,7 @@ export function goes(invocation: Invocation, target: Target, dryRun: DryRun): Re
   return isRefusal(gone) ? gone : undefined
 }
 
-/** All that would go, asked for kind by kind. */
+/** Lists each resource and visits the objects to prune. */
 export function eachPruned(
   invocation: Invocation,
   { uids, namespaces }: Visited,

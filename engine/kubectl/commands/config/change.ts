@@ -1,5 +1,6 @@
 /**
- * Changing kubeconfig files: an entry is written to the file it came from, a new one to the first file.
+ * Writes changes to kubeconfig files. An existing entry is written to the file it was loaded from, and a new entry to
+ * the default file.
  *
  * Upstream: staging/src/k8s.io/client-go/tools/clientcmd/config.go
  */
@@ -12,7 +13,7 @@ import { isRefusal, type Refusal } from '../../refusal.ts'
 
 export type Part = 'clusters' | 'users' | 'contexts'
 
-/** All files as one; a file that --kubeconfig names need not exist yet. */
+/** Loads the merged kubeconfig. The file named by --kubeconfig need not exist yet. */
 export function configOf({ flags, session }: Invocation): Kubeconfig | Refusal {
   const { client } = session
   const [file] = configFiles(client, flags)
@@ -20,14 +21,14 @@ export function configOf({ flags, session }: Invocation): Kubeconfig | Refusal {
   return loadConfig(client, flags)
 }
 
-/** Where new entries go: the first file that exists, or the last that is named. */
+/** The file for new entries: the first that exists, otherwise the last in the list. */
 export function defaultFile({ flags, session }: Invocation): string {
   const { client } = session
   const files = configFiles(client, flags)
   return files.find((file) => client.files.read(absolutePath(client, file)) !== undefined) ?? files.at(-1)!
 }
 
-/** Writes a file anew, if something is different then. */
+/** Rewrites a file if its content changes, or if `always` is set. */
 export function changeFile(
   { session }: Invocation,
   file: string,
@@ -42,7 +43,7 @@ export function changeFile(
   return undefined
 }
 
-/** Writes one entry, or takes it out. */
+/** Writes one entry, or deletes it if `entry` is undefined. */
 export function changeEntry(
   invocation: Invocation,
   config: Kubeconfig,

@@ -1,4 +1,8 @@
-/** `kubectl config set-context` and its like: whole entries of a kubeconfig. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config */
+/**
+ * The `kubectl config` subcommands that set, select, rename and delete contexts, clusters and users.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config
+ */
 import { goQuote } from '../../../std/go-text.ts'
 import { isList, isMap, type Tree, type TreeMap, withoutKey } from '../../../std/tree.ts'
 import type { Command, Ending, Invocation } from '../../command.ts'
@@ -9,7 +13,7 @@ import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
 import { complain, say } from '../../session.ts'
 import { changeCurrent, changeEntry, configOf, defaultFile, type Part } from './change.ts'
 
-/** Wrong arguments are answered with help. */
+/** Prints the command's help and returns an error, as upstream does for invalid arguments. */
 export function helpAndRefuse({ path, session }: Invocation, command: Command, message: string): Refusal {
   say(session, helpText(path, command))
   return refuse(message)
@@ -18,7 +22,7 @@ export function helpAndRefuse({ path, session }: Invocation, command: Command, m
 const unexpected = (invocation: Invocation, command: Command): Refusal =>
   helpAndRefuse(invocation, command, `Unexpected args: [${invocation.args.join(' ')}]`)
 
-/** Fields that were given replace the old ones; an empty value takes a field away. */
+/** Copies the flags that were set into the entry. An empty value removes the field. */
 function withFields(entry: TreeMap, { flags }: Invocation, names: readonly string[]): TreeMap {
   const result: Record<string, Tree> = { ...entry }
   for (const name of names) {
@@ -28,8 +32,6 @@ function withFields(entry: TreeMap, { flags }: Invocation, names: readonly strin
   }
   return result
 }
-
-// ---- contexts ------------------------------------------------------------------------------------------------
 
 function runSetContext(invocation: Invocation): Ending {
   const { args, flags, session } = invocation
@@ -128,8 +130,6 @@ export const renameContext: Command = {
   complete: contextNames,
 }
 
-// ---- deleting ------------------------------------------------------------------------------------------------
-
 const WORDS: Readonly<Record<Part, string>> = { clusters: 'cluster', users: 'user', contexts: 'context' }
 
 function runDelete(invocation: Invocation, part: Part, command: Command): Ending {
@@ -174,9 +174,7 @@ export const deleteCluster = deleter('clusters')
 export const deleteContext = deleter('contexts')
 export const deleteUser = deleter('users')
 
-// ---- clusters and users --------------------------------------------------------------------------------------
-
-/** A file is named by its whole path, or taken into the entry. */
+/** Stores a file's absolute path in the entry, or its content with --embed-certs. */
 function withFile(entry: TreeMap, { flags, session }: Invocation, name: string): TreeMap | Refusal {
   if (!flags.given(name)) return entry
   const path = flags.text(name)
@@ -195,7 +193,7 @@ function clusterAfter(invocation: Invocation, old: TreeMap): TreeMap | Refusal {
   if (authority && flags.on('insecure-skip-tls-verify'))
     return refuse('you cannot specify a certificate authority and insecure mode at the same time')
   if (flags.on('embed-certs') && !authority) return refuse('you must specify a --certificate-authority to embed')
-  // Another server has another name, and is to be believed only if that is said again.
+  // Changing the server resets tls-server-name. insecure-skip-tls-verify is kept only if the flag is passed again.
   const known = flags.given('server') ? withoutKey(old, 'tls-server-name') : old
   const {
     'insecure-skip-tls-verify': _switch,
@@ -250,7 +248,7 @@ export const setCluster: Command = {
   run: setter('clusters', 'Cluster', clusterAfter, () => setCluster),
 }
 
-/** `NAME=value` sets, `NAME-` takes away. */
+/** `NAME=value` sets a variable and `NAME-` removes it. */
 function execEnv(old: readonly TreeMap[], changes: readonly string[]): readonly TreeMap[] | Refusal {
   let env = [...old]
   for (const change of changes) {
@@ -278,7 +276,7 @@ function withExec(entry: TreeMap, { flags }: Invocation): TreeMap | Refusal {
   if (isRefusal(env)) return env
   const oldArgs = isList(old?.args) ? old.args : null
   const apiVersion = flags.text('exec-api-version') || String(old?.apiVersion ?? '')
-  // Only versions before the last one have a mode that goes without saying.
+  // Only the alpha and beta API versions have a default interactiveMode.
   const usual = old?.interactiveMode ?? (/alpha|beta/.test(apiVersion) ? 'IfAvailable' : '')
   const mode = flags.text('exec-interactive-mode') || usual
   const exec: TreeMap = {

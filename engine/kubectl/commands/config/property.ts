@@ -1,4 +1,8 @@
-/** `kubectl config set` and `unset`: single properties by path. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config/set.go */
+/**
+ * `kubectl config set` and `unset`: modify a single kubeconfig property by its dotted path.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config/set.go
+ */
 import { base64OfText } from '../../../std/base64.ts'
 import { strictBase64 } from '../../../std/bytes.ts'
 import { goQuote } from '../../../std/go-text.ts'
@@ -15,14 +19,17 @@ import { helpAndRefuse } from './entries.ts'
 const PARTS = { clusters: 'cluster', users: 'user', contexts: 'context' } as const
 const SWITCHES = ['insecure-skip-tls-verify', 'disable-compression']
 
-/** What a path leads to: a part, an entry of it, or a field of that. */
+/** The target of a path: a section, an entry in it, or a field of that entry. */
 interface Property {
   readonly part: Part
   readonly name?: string
   readonly field?: string
 }
 
-/** `contexts.dev.namespace`. A name may have dots: it ends before the first word that is a field. */
+/**
+ * Parses a path such as `contexts.dev.namespace`. An entry name can contain dots, so it ends before the first segment
+ * that is a field name.
+ */
 function propertyOf(path: string): Property | Refusal {
   const [part = '', ...words] = path.split('.')
   if (!Object.hasOwn(PARTS, part)) return refuse(`unable to parse ${path} after [] at api.Config`)
@@ -50,7 +57,7 @@ function parsedValue({ flags }: Invocation, field: string, text: string): Tree |
     : text
 }
 
-/** The few that are no part of an entry. */
+/** Sets a top-level property. */
 function setOwn(invocation: Invocation, path: string, text: string): Refusal | undefined {
   if (path === 'current-context') return changeCurrent(invocation, text)
   const value = path === 'preferences.colors' ? parsedSwitch(text) : text

@@ -1,4 +1,8 @@
-/** `kubectl config view` and the lists. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config */
+/**
+ * `kubectl config view`, `get-contexts`, `get-clusters`, `get-users` and `current-context`.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config
+ */
 import { alignRows } from '../../../std/table.ts'
 import type { Tree, TreeMap } from '../../../std/tree.ts'
 import type { Command, Ending, Invocation } from '../../command.ts'
@@ -11,7 +15,7 @@ import { configOf } from './change.ts'
 
 const only = (entries: Entries, name: string): Entries => (name in entries ? { [name]: entries[name]! } : {})
 
-/** What one context needs. */
+/** Keeps only one context, with its cluster and user. */
 function minified(config: Kubeconfig, name: string): Kubeconfig | Refusal {
   const context = config.contexts[name]
   if (name === '') return refuse('current-context must exist in order to minify')
@@ -41,7 +45,7 @@ function concealed(entry: TreeMap): TreeMap {
 
 const FILES = ['certificate-authority', 'client-certificate', 'client-key']
 
-/** The files that an entry names, taken into it. */
+/** Inlines the certificate and key files that an entry refers to. */
 function embedded({ session }: Invocation, entry: TreeMap, origin: string): TreeMap | Refusal {
   const { client } = session
   let result = entry

@@ -1,4 +1,4 @@
-/** `kubectl create configmap`. */
+/** `kubectl create configmap`: generates a ConfigMap from files, env files and literals. */
 import { goQuote } from '../../../std/go-text.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
 import type { TreeMap } from '../../../std/tree.ts'

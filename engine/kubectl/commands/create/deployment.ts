@@ -1,4 +1,4 @@
-/** `kubectl create deployment`: one Pod template for all images that are named. */
+/** `kubectl create deployment`: generates a Deployment with one container per image. */
 
 import { randomSuffix } from '../../../std/draw.ts'
 import type { TreeMap } from '../../../std/tree.ts'
@@ -6,13 +6,16 @@ import type { Invocation } from '../../command.ts'
 import { type Refusal, refuse, usageRefusal } from '../../refusal.ts'
 import { generatorCommand } from './generator.ts'
 
-/** The last part of an image's name, without registry, tag and digest, as the container's name. */
+/** Derives a container name from an image reference by dropping the registry, path, tag and digest. */
 export function containerNameOf(image: string): string {
   const last = image.split('/').at(-1)!
   return last.split('@')[0]!.split(':')[0]!
 }
 
-/** A name that no container may have gets dashes, and a few letters so that it stays the only one. */
+/**
+ * Replaces characters that are invalid in a container name with dashes, and then adds a random suffix to keep the name
+ * unique.
+ */
 function nameForContainer({ session }: Invocation, image: string): string {
   const name = containerNameOf(image)
   return /[_.]/.test(name) ? `${name.replaceAll(/[_.]/g, '-')}-${randomSuffix(session.client.draw, image)}` : name

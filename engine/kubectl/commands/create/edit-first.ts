@@ -1,5 +1,5 @@
 /**
- * `kubectl create --edit`: each object goes through the editor, and is created as it was saved.
+ * `kubectl create --edit`: opens each object in the editor and creates the saved version.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/create/create.go (RunEditOnCreate)
  */

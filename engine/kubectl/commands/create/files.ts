@@ -1,5 +1,5 @@
 /**
- * Data from files, directories, env files and literals, as ConfigMaps and Secrets take it.
+ * Reads ConfigMap and Secret data from --from-file, --from-env-file and --from-literal.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/create/create_configmap.go, pkg/util/hash, pkg/cmd/util/env_file.go
  */
@@ -33,7 +33,7 @@ const ENV_NAME = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 const ENV_NAME_RULE =
   "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')"
 
-/** Why a key may not be one; undefined if it may. */
+/** Returns the error message for an invalid key, or undefined. */
 export function configKeyProblem(key: string): string | undefined {
   if (key.length > 253) return 'must be no more than 253 characters'
   if (!CONFIG_KEY.test(key)) return CONFIG_KEY_RULE
@@ -57,7 +57,7 @@ export function literalEntry(source: string): Entry | Refusal {
   return { key: source.slice(0, at), content: source.slice(at + 1) }
 }
 
-/** `key=path`, or a path that gives its own name. */
+/** Parses `key=path`, or a bare path whose base name is the key. */
 function splitSource(source: string): readonly [key: string, path: string] | Refusal {
   const parts = source.split('=')
   if (parts.length === 1) return [baseName(source), source]
@@ -92,7 +92,7 @@ function envLine(line: string, env: Client['env']): Entry | Refusal | undefined 
   return { key, content: at < 0 ? (env[key] ?? '') : text.slice(at + 1) }
 }
 
-/** The lines of bytes, for a message about the one that is no text. */
+/** The bytes of the first line, for the invalid UTF-8 error. */
 const firstBadLine = (bytes: readonly number[]): readonly number[] => {
   const end = bytes.indexOf(10)
   return end < 0 ? bytes : bytes.slice(0, end)
@@ -113,7 +113,7 @@ export function envFile(client: Client, path: string): readonly Entry[] | Refusa
   return entries
 }
 
-/** All that the flags name, in upstream's order: Secrets begin with literals, ConfigMaps with files. */
+/** Reads all sources in upstream's order: Secrets start with literals, ConfigMaps with files. */
 export function entriesFrom(
   client: Client,
   flags: FlagValues,
@@ -144,6 +144,6 @@ export const bytesOf = (content: FileContent): readonly number[] =>
 
 const HASH_LETTERS: Readonly<Record<string, string>> = { '0': 'g', '1': 'h', '3': 'k', a: 'm', e: 't' }
 
-/** Ten letters that stand for a content, none of which could spell a word. */
+/** A ten-character content hash. Some hex digits are substituted so that it cannot spell a word. */
 export const contentHash = (json: string): string =>
   [...sha256(json).slice(0, 10)].map((letter) => HASH_LETTERS[letter] ?? letter).join('')

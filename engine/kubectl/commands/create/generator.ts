@@ -1,6 +1,6 @@
 /**
- * `kubectl create KIND NAME`: an object made from flags. All of them work alike: one name, an object, and then it is printed
- * (`--dry-run=client`) or sent. A generator only says what its object is.
+ * The shared flow of `kubectl create KIND NAME`: parse the name, let a generator build the object from flags, then
+ * print it (`--dry-run=client`) or POST it.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/create
  */
@@ -54,7 +54,7 @@ const DIRECTIVE: Readonly<Record<string, string>> = {
   false: 'Ignore',
 }
 
-/** What --validate asks of the server. */
+/** Maps --validate to the `fieldValidation` query parameter. */
 export function fieldValidationOf(flags: FlagValues): string | Refusal {
   const option = flags.text('validate')
   return (
@@ -63,7 +63,7 @@ export function fieldValidationOf(flags: FlagValues): string | Refusal {
   )
 }
 
-/** The object with its own configuration in an annotation. */
+/** Adds the last-applied-configuration annotation, for --save-config. */
 export function withLastApplied(object: TreeMap, keepOrder: boolean): TreeMap {
   const metadata = isMap(object.metadata) ? object.metadata : {}
   const { [LAST_APPLIED]: _old, ...annotations } = isMap(metadata.annotations) ? metadata.annotations : {}
@@ -72,7 +72,7 @@ export function withLastApplied(object: TreeMap, keepOrder: boolean): TreeMap {
   return { ...object, metadata: { ...metadata, annotations: { ...annotations, [LAST_APPLIED]: text } } }
 }
 
-/** The one NAME that a generator takes. */
+/** Requires exactly one NAME argument. */
 export const nameOf = ({ args, path, dashAt }: Invocation): string | Refusal => {
   const names = dashAt < 0 ? args : args.slice(0, dashAt)
   return names.length === 1 ? names[0]! : usageRefusal(path, `exactly one NAME is required, got ${names.length}`)
@@ -83,13 +83,13 @@ export interface Generator {
   readonly kind: string
   readonly plural: string
   readonly namespaced: boolean
-  /** What stands before a refusal: `failed to create configmap: `. */
+  /** The prefix of server errors, such as `failed to create configmap: `. */
   readonly failure?: string
-  /** Everything but apiVersion, kind and the namespace. */
+  /** Builds the object, without apiVersion, kind and namespace. */
   readonly object: (invocation: Invocation, name: string, dryRun: DryRun) => TreeMap | Refusal
-  /** Upstream looks at the name of some, and leaves the others to the server. */
+  /** Upstream checks for an empty name only in some generators and leaves the rest to the server. */
   readonly mayBeNameless?: true
-  /** The name, when it may stand in another way. */
+  /** Overrides how the name is read from the arguments. */
   readonly name?: (invocation: Invocation) => string | Refusal
 }
 
@@ -163,18 +163,18 @@ function run(invocation: Invocation, generator: Generator): Ending {
 export const managerOf = (flags: FlagValues): { readonly fieldManager?: string } =>
   flags.text('field-manager') ? { fieldManager: flags.text('field-manager') } : {}
 
-/** A sub-command of `create` from what its generator says. */
+/** Builds a `create` subcommand from a generator. */
 export const generatorCommand = ({ generator, flags, ...rest }: GeneratorCommand): Command => ({
   ...rest,
   flags: { ...GENERATOR_FLAGS, ...flags },
   run: (invocation) => run(invocation, generator),
 })
 
-/** Whole numbers as Go's strconv.ParseUint takes them, or its words. */
+/** Parses like Go's strconv.ParseUint, with the same error messages. */
 export function parseUint(text: string, limit: number): number | Refusal {
   if (!/^\d+$/.test(text)) return refuse(`strconv.ParseUint: parsing "${text}": invalid syntax`)
   return Number(text) > limit ? refuse(`strconv.ParseUint: parsing "${text}": value out of range`) : Number(text)
 }
 
-/** `5` as a number, anything else as text. */
+/** Parses an IntOrString. */
 export const intOrText = (text: string): number | string => (/^[+-]?\d+$/.test(text) ? Number(text) : text)

@@ -17,7 +17,7 @@ interface Rule {
   readonly host: string
   readonly path: string
   readonly backend: string
-  /** Undefined: no TLS asked for. */
+  /** Undefined if the rule has no TLS option. */
   readonly secret: string | undefined
 }
 
@@ -44,7 +44,7 @@ function rulesOf(rules: readonly Rule[]): Tree[] {
   return hosts.map((host) => ({ host, http: { paths: rules.filter((rule) => rule.host === host).map(pathOf) } }))
 }
 
-/** One entry a secret; a host appears once. */
+/** Builds one TLS entry per Secret. Each host appears once. */
 function tlsOf(rules: readonly Rule[]): Tree[] {
   const seen = new Set<string>()
   const entries: { hosts: string[]; secretName: string }[] = []

@@ -20,7 +20,7 @@ function jobOf(invocation: Invocation, name: string): TreeMap | Refusal {
   return { metadata: { name }, spec: { template: podTemplate(name, image, command, 'Never') } }
 }
 
-/** A Job that is what a CronJob would have started now. */
+/** Builds a Job from a CronJob's jobTemplate. */
 function jobFromCronJob({ session }: Invocation, name: string, from: string): TreeMap | Refusal {
   const found = findObjects(session, { args: [from], latest: true })
   if (isRefusal(found)) return found

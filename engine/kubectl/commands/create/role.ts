@@ -12,7 +12,7 @@ const VERBS = new Set(
 )
 const URL_VERBS = new Set('* get put post head options delete patch'.split(' '))
 
-/** Verbs that only mean something for certain resources, some of which are served nowhere. */
+/** Verbs that apply only to certain resources, some of which are not in discovery. */
 const SPECIAL_VERBS: Readonly<Record<string, readonly string[]>> = {
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
   bind: ['roles.rbac.authorization.k8s.io', 'clusterroles.rbac.authorization.k8s.io'],
@@ -40,7 +40,7 @@ const verbsOf = (flags: Invocation['flags']): readonly string[] => {
   return verbs.includes('*') ? ['*'] : verbs
 }
 
-/** The plural and the group that the server knows a resource by. */
+/** Resolves a resource to its plural name and group through discovery. */
 function resolve(session: Session, { resource, group, subresource }: RuleResource): RuleResource | Refusal {
   const found = resourceFor(session, group ? `${resource}.${group}` : resource, 2)
   if (!isRefusal(found)) return { resource: found.plural, group: found.group, subresource }

@@ -1,4 +1,8 @@
-/** `kubectl create secret`: generic, docker-registry, tls. Left out: whether a TLS pair belongs together is told only of RSA. */
+/**
+ * `kubectl create secret generic`, `docker-registry` and `tls`.
+ *
+ * Left out: the check that a TLS key matches its certificate covers only RSA keys.
+ */
 import { base64OfText } from '../../../std/base64.ts'
 import { isKeyOf } from '../../../std/certificate.ts'
 import { goQuote } from '../../../std/go-text.ts'
@@ -122,7 +126,7 @@ const createDockerRegistry = generatorCommand({
 
 const PEM = /-----BEGIN ([A-Z ]+)-----/
 
-/** What the first block of a PEM file is, in the words of crypto/tls. */
+/** Validates a certificate and key by their first PEM blocks, with the error messages of Go's crypto/tls. */
 function pemProblem(cert: string, key: string): string | undefined {
   const found = PEM.exec(cert)?.[1]
   if (!found) return 'tls: failed to find any PEM data in certificate input'

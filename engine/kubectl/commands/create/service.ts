@@ -1,4 +1,4 @@
-/** `kubectl create service`: one sub-command a type. */
+/** `kubectl create service`, with one subcommand per Service type. */
 import type { Tree, TreeMap } from '../../../std/tree.ts'
 import type { Command, Invocation } from '../../command.ts'
 import type { Flags } from '../../flags.ts'
@@ -7,7 +7,7 @@ import { type Generator, generatorCommand, parseUint } from './generator.ts'
 
 const TCP_FLAG: Flags = { tcp: { kind: 'stringSlice', help: 'A pair port:targetPort; may be given several times.' } }
 
-/** Why a text may not be the name of a port. */
+/** Returns the error message for an invalid port name, or undefined. */
 export function portNameProblem(name: string): string | undefined {
   const problems: string[] = []
   if (name.length > 15) problems.push('must be no more than 15 characters')

@@ -1,4 +1,4 @@
-/** Generators whose object is a few fields: service accounts, quotas, priority classes, disruption budgets. */
+/** `kubectl create serviceaccount`, `quota`, `priorityclass` and `poddisruptionbudget`. */
 import { isMistake, parseSelector } from '../../../api/selector-text.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import type { Tree, TreeMap } from '../../../std/tree.ts'
@@ -102,7 +102,7 @@ export const createPriorityClass = generatorCommand({
 
 const COUNT_OR_PERCENT = /^[0-9]+%?$/
 
-/** A LabelSelector of a text that names only equalities and sets. */
+/** Parses a selector string into a LabelSelector. `!=`, `<` and `>` are rejected. */
 export function labelSelectorOf(text: string): TreeMap | Refusal {
   const parsed = parseSelector(text)
   if (isMistake(parsed)) return refuse(`couldn't parse the selector string ${goQuote(text)}: ${parsed.mistake}`)

@@ -1,4 +1,4 @@
-/** `kubectl create token`: asks the server for a token of a ServiceAccount. */
+/** `kubectl create token`: requests a ServiceAccount token through the TokenRequest API. */
 import { type TreeMap, treeAt } from '../../../std/tree.ts'
 import type { Command, Ending, Invocation } from '../../command.ts'
 import { objectNames } from '../../complete-values.ts'

@@ -1,5 +1,6 @@
 /**
- * What a container that debugs may do, and how far it sees: `--profile`, and `--custom` on top of it.
+ * Debug profiles (`--profile`, `--custom`): the security context of a debug container and the host namespaces that it
+ * shares.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/debug/profiles.go
  */
@@ -14,7 +15,7 @@ import { readFile } from '../../paths.ts'
 import { type Refusal, refuse } from '../../refusal.ts'
 import type { Session } from '../../session.ts'
 
-/** It joins a running Pod, stands in a copy of one, or on a node. */
+/** The debug style: an ephemeral container (`joins`), a Pod copy or a node Pod. */
 export type Style = 'joins' | 'copy' | 'node'
 
 export const maps = (value: Tree | undefined): readonly TreeMap[] => (isList(value) ? value.filter(isMap) : [])
@@ -26,9 +27,9 @@ const allowing = (context: TreeMap, ...names: readonly string[]): TreeMap => {
 }
 
 interface Profile {
-  /** The container's security context, made of the one it had. */
+  /** Derives the container's security context from its existing one. */
   readonly security: (context: TreeMap, style: Style) => TreeMap | undefined
-  /** What a Pod on a node shares with it. */
+  /** What a node debug Pod shares with the host. */
   readonly onNode?: 'namespaces' | 'namespaces and files'
 }
 
@@ -59,7 +60,10 @@ const PROBES = { livenessProbe: 'keep-liveness', readinessProbe: 'keep-readiness
 const withoutProbes = (flags: FlagValues, container: TreeMap): TreeMap =>
   Object.entries(PROBES).reduce((rest, [field, flag]) => (flags.on(flag) ? rest : withoutKey(rest, field)), container)
 
-/** A copy shall not be taken for the original, and nobody shall end it while somebody looks. */
+/**
+ * Strips labels and annotations, so that selectors do not match the copy, and probes, so that the kubelet does not
+ * restart it. The --keep-* flags override this.
+ */
 function asCopy(flags: FlagValues, { metadata, spec, ...pod }: TreeMap): TreeMap {
   const { labels, annotations, ...named } = metadata as TreeMap
   const { initContainers, ...rest } = spec as TreeMap
@@ -92,13 +96,13 @@ function asOnNode({ spec, ...pod }: TreeMap, shares: Profile['onNode']): TreeMap
   return { ...pod, spec: { ...(spec as TreeMap), containers, ...(shares && HOST), ...volumes } }
 }
 
-/** The container as its profile wants it. */
+/** Applies a profile to the container. */
 export function profiled(container: TreeMap, profile: string, style: Style): TreeMap {
   const context = PROFILES[profile]!.security(mapAt(container, 'securityContext'), style)
   return { ...withoutKey(container, 'securityContext'), ...(context && { securityContext: context }) }
 }
 
-/** The Pod around it. */
+/** Applies a profile to the Pod. */
 export function profiledPod(pod: TreeMap, flags: FlagValues, style: Style): TreeMap {
   const profile = flags.text('profile')
   if (style === 'node') return asOnNode(pod, PROFILES[profile]!.onNode)
@@ -106,12 +110,10 @@ export function profiledPod(pod: TreeMap, flags: FlagValues, style: Style): Tree
   return { ...pod, metadata: withoutKey(pod.metadata as TreeMap, 'labels') }
 }
 
-// ---- --custom ----
-
 const CONTAINER = 'core.v1.Container'
 const NOT_CUSTOM = ['name', 'command', 'image', 'lifecycle', 'volumeDevices']
 
-/** A part of a container, as a file has it. */
+/** Reads the partial container spec from the --custom file. */
 export function customContainer({ client }: Session, file: string): TreeMap | Refusal | undefined {
   if (!file) return undefined
   const text = readFile(client, file)

@@ -1,5 +1,5 @@
 /**
- * `kubectl rollout pause`, `resume` and `restart`: small changes of a workload, each sent as a patch.
+ * `kubectl rollout pause`, `resume` and `restart`. Each sends one strategic merge patch.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout, pkg/polymorphichelpers/objectpauser.go, objectrestarter.go
  */
@@ -17,7 +17,7 @@ import { type Target, targetPath } from '../../targets.ts'
 import { fieldManagerFlag, managerOf } from '../create/generator.ts'
 import { ACCEPT_ANY, findRollouts, missingResource, ROLLOUT_FLAGS, sayNothingFound } from './subjects.ts'
 
-/** A patch, or what to say instead. */
+/** Returns a patch or an error message. */
 type Change = (target: Target, invocation: Invocation) => TreeMap | string
 
 const isPaused = ({ object }: Target): boolean => mapAt(object, 'spec').paused === true

@@ -1,4 +1,8 @@
-/** `kubectl rollout history`: the versions a workload has had. Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_history.go */
+/**
+ * `kubectl rollout history`: lists the revisions of a workload.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_history.go
+ */
 
 import { alignText, DESCRIPTION_STYLE } from '../../../std/table.ts'
 import type { Command, Ending, Invocation } from '../../command.ts'

@@ -1,5 +1,6 @@
 /**
- * The versions a workload has had: of a Deployment its ReplicaSets, of DaemonSets and StatefulSets their ControllerRevisions.
+ * Reads a workload's revision history: ReplicaSets for a Deployment, ControllerRevisions for a DaemonSet or
+ * StatefulSet.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/history.go
  */
@@ -19,14 +20,14 @@ export interface Revision {
   readonly number: number
   readonly template: TreeMap
   readonly changeCause: string
-  /** What keeps it: a ReplicaSet or a ControllerRevision. */
+  /** The ReplicaSet or ControllerRevision that stores the revision. */
   readonly keeper: TreeMap
-  /** The workload as it was, or the ReplicaSet. */
+  /** The object that -o prints: the ReplicaSet, or the workload with this revision's template. */
   readonly object: TreeMap
 }
 
 export interface History {
-  /** The workload as it is now. */
+  /** The live workload. */
   readonly workload: TreeMap
   readonly revisions: readonly Revision[]
 }
@@ -74,7 +75,7 @@ function controllerRevisions(session: Session, workload: TreeMap): readonly Revi
 
 const KINDS = ['Deployment.apps', 'DaemonSet.apps', 'StatefulSet.apps']
 
-/** Workloads too, but without a history. */
+/** Workload kinds that have no revision history. */
 const WITHOUT_HISTORY = ['Job.batch', 'CronJob.batch', 'Pod', 'ReplicaSet.apps', 'ReplicationController']
 
 function noHistory(resource: Resource, role: string): Refusal {
@@ -86,7 +87,7 @@ function noHistory(resource: Resource, role: string): Refusal {
   )
 }
 
-/** All versions, the oldest first. `role` names what is missing for other kinds. */
+/** Returns all revisions, oldest first. `role` appears in the error for unsupported kinds. */
 export function historyOf(session: Session, target: Target, role: 'history viewer' | 'rollbacker'): History | Refusal {
   if (!KINDS.includes(groupKind(target.resource))) return noHistory(target.resource, role)
   const answer = askTyped(session, targetPath(target))

@@ -1,5 +1,5 @@
 /**
- * `kubectl rollout status`: how far a new version has come, line by line until it is there.
+ * `kubectl rollout status`: watches a rollout and prints its progress until it completes.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_status.go, pkg/polymorphichelpers/rollout_status.go
  */
@@ -110,7 +110,7 @@ interface Following {
   readonly refusals: readonly Refusal[]
 }
 
-/** Shows what is new of the first object; true when it is done. */
+/** Prints a status line for each new watch event. Returns true when there is nothing more to wait for. */
 function look({ flags, session }: Invocation, place: Followed): Followed | Refusal | true {
   const news = newsOf(session, place)
   if (isRefusal(news)) return news

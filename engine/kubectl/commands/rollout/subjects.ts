@@ -1,4 +1,4 @@
-/** What the commands of `rollout` share: which objects they are about, and the flags that say so. */
+/** Resolves the workloads that a `kubectl rollout` subcommand operates on, and defines the shared flags. */
 import type { TreeMap } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import type { Resource } from '../../discovery.ts'
@@ -13,7 +13,7 @@ export const ROLLOUT_FLAGS: Flags = {
   ...SELECTOR_FLAG,
 }
 
-/** What typed clients outside of the generators accept. */
+/** The Accept header that upstream's resource builder sends for typed objects. */
 export const ACCEPT_ANY = 'application/json, */*'
 
 export function missingResource({ args, flags }: Invocation): Refusal | undefined {

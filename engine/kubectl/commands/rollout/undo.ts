@@ -1,5 +1,5 @@
 /**
- * `kubectl rollout undo`: back to the version before, or to one that is named.
+ * `kubectl rollout undo`: rolls a workload back to the previous revision or to --to-revision.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_undo.go, pkg/polymorphichelpers/rollback.go
  */
@@ -33,7 +33,7 @@ const withoutHash = (template: TreeMap): TreeMap => {
 
 const noRevision = (number: number): Refusal => refuse(`unable to find specified revision ${number} in history`)
 
-/** The version to go back to: 0 means the one before the present one. */
+/** Finds the revision to roll back to. 0 means the previous one. */
 function chosen({ workload, revisions }: History, number: number): Revision | Refusal {
   if (number > 0) return revisions.find((one) => one.number === number) ?? noRevision(number)
   if (revisions.length > 1) return revisions.at(-2)!
@@ -48,7 +48,7 @@ function annotationsAfter(workload: TreeMap, set: TreeMap): TreeMap {
   return Object.fromEntries([...own, ...old])
 }
 
-/** A Deployment is patched place by place, the others with the patch that their revision keeps. */
+/** A Deployment gets a JSON patch. Other kinds get the patch stored in their ControllerRevision. */
 function patchFor(workload: TreeMap, revision: Revision): { readonly contentType: string; readonly body: TreeMap } {
   if (workload.kind !== 'Deployment')
     return { contentType: 'application/strategic-merge-patch+json', body: mapAt(revision.keeper, 'data') }
@@ -59,7 +59,7 @@ function patchFor(workload: TreeMap, revision: Revision): { readonly contentType
   return { contentType: 'application/json-patch+json', body: operations as unknown as TreeMap }
 }
 
-/** What was done, in words, or why not. */
+/** Returns the operation to print, or an error. */
 function rollBack({ flags, session }: Invocation, target: Target, dryRun: DryRun): string | Refusal {
   const number = flags.number('to-revision')
   if (number < 0) return noRevision(number)

@@ -1,5 +1,6 @@
 /**
- * What all `kubectl set …` have in common: each object is changed on this side, and the difference is sent as a patch.
+ * The shared flow of the `kubectl set` subcommands: modify each object locally and send the difference as a strategic
+ * merge patch.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/set/helper.go, pkg/polymorphichelpers/updatepodspec.go
  */
@@ -17,7 +18,7 @@ import { twoWayPatch } from '../../strategic-diff.ts'
 import { type Found, filesOf, findTypedObjects, type Target, targetPath } from '../../targets.ts'
 import { managerOf } from '../create/generator.ts'
 
-/** Where each kind keeps its Pod template. */
+/** The path of the Pod spec in each kind. */
 const POD_SPEC: Readonly<Record<string, readonly string[]>> = {
   Pod: ['spec'],
   ReplicationController: ['spec', 'template', 'spec'],
@@ -31,7 +32,7 @@ const POD_SPEC: Readonly<Record<string, readonly string[]>> = {
 
 export const podSpecPath = (object: TreeMap): readonly string[] | undefined => POD_SPEC[String(object.kind)]
 
-/** The object with another Pod spec, or why it has none. */
+/** Updates an object's Pod spec. Returns an error if the kind has none. */
 export function withPodSpec(object: TreeMap, change: (spec: TreeMap) => TreeMap | Refusal): TreeMap | Refusal {
   const path = podSpecPath(object)
   if (!path) return refuse(`the object is not a pod or does not have a pod template: ${goTypeOf(object)}`)
@@ -40,7 +41,7 @@ export function withPodSpec(object: TreeMap, change: (spec: TreeMap) => TreeMap 
   return isRefusal(changed) ? changed : (withTreeAt(object, path, changed) as TreeMap)
 }
 
-/** `s*`: parts of a name with stars between. */
+/** Matches a name against a pattern with `*` wildcards. */
 export function matchesName(name: string, pattern: string): boolean {
   if (!pattern.includes('*')) return name === pattern
   const escaped = pattern.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'))
@@ -52,7 +53,7 @@ export const containersOf = (spec: TreeMap, list: 'containers' | 'initContainers
   return isList(value) ? (value as readonly TreeMap[]) : []
 }
 
-/** Changes the containers a pattern picks; undefined when it picks none. */
+/** Updates the containers that match a pattern. Returns undefined if none matches. */
 export function withContainers(
   spec: TreeMap,
   pattern: string,
@@ -74,7 +75,7 @@ export function withContainers(
   return found ? result : undefined
 }
 
-/** With --record an object says by which command it was changed last. */
+/** With --record, stores the command line in the change-cause annotation. */
 function recorded({ path, args, flags }: Invocation, object: TreeMap): TreeMap {
   if (!flags.given('record') || !flags.on('record')) return object
   const said = [path, ...args, ...flags.names.map((name) => `--${name}=${flags.text(name)}`)].join(' ')
@@ -87,27 +88,29 @@ export interface ChangeOptions {
   readonly dryRun: DryRun
   /** `image updated` */
   readonly operation: string
-  /** What stands before the server's refusal. */
+  /** The prefix of server errors. */
   readonly failure: string
-  /** Refusals do not say of which object they are. */
+  /** Errors omit the object's name. */
   readonly isTerse?: true
   /** Print even when nothing has changed. */
   readonly always?: true
 }
 
-/** Without a server there is only the kind to call it by, and with a group upstream adds a line break. */
+/**
+ * The object's name in errors. With --local it uses the kind, and upstream appends a newline if the kind has a group.
+ */
 function named({ resource, name }: Target, local: boolean): string {
   if (!local) return `${resource.plural}/${name}`
   return resource.group ? `${resource.singular}.${resource.group}/${name}\n` : `${resource.singular}/${name}`
 }
 
-/** Why a file holds no object of its kind. */
+/** The decode error of a manifest that does not match its kind's schema. */
 function misfit({ source, object }: Target): Refusal | undefined {
   const problem = source && typeProblem(object)
   return problem ? refuse(`unable to decode "${source}": ${problem}`) : undefined
 }
 
-/** Finds what a `set` command is about, in the typed form. */
+/** Resolves the target objects and normalizes them as typed objects. */
 export function findTyped(invocation: Invocation, resources: readonly string[]): Found | Refusal {
   const { flags, session } = invocation
   const local = flags.on('local')
@@ -125,7 +128,7 @@ export function findTyped(invocation: Invocation, resources: readonly string[]):
   return { ...found, targets: found.targets.map((target) => ({ ...target, object: typedObject(target.object) })) }
 }
 
-/** Changes each object, shows it or sends the difference. Returns what went wrong on the way. */
+/** Modifies each object, then prints or patches it. Returns the errors. */
 export function changeObjects(
   invocation: Invocation,
   targets: readonly Target[],

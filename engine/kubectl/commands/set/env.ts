@@ -1,4 +1,4 @@
-/** `kubectl set env`: sets, removes, takes over and lists environment variables of containers. */
+/** `kubectl set env`: sets, removes, imports and lists the environment variables of containers. */
 
 import { decodeBase64, textOfUtf8 } from '../../../std/base64.ts'
 import { goQuote } from '../../../std/go-text.ts'
@@ -134,7 +134,7 @@ function referenceText(from: Tree): string {
   return `resource field ${prefix}${String(treeAt(from, 'resourceFieldRef', 'resource'))}`
 }
 
-/** What was read already, by its path. */
+/** Caches fetched ConfigMaps and Secrets by path. */
 type Read = Map<string, TreeMap | Refusal>
 
 function readOnce(session: Session, path: string, read: Read): TreeMap | Refusal {

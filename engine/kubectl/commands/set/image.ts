@@ -1,4 +1,4 @@
-/** `kubectl set image`. */
+/** `kubectl set image`: updates the container images of a Pod or Pod template. */
 
 import type { TreeMap } from '../../../std/tree.ts'
 import type { Command, Ending, Invocation } from '../../command.ts'

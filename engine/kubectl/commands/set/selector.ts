@@ -1,4 +1,4 @@
-/** `kubectl set selector`: which Pods a Service is for. */
+/** `kubectl set selector`: sets the label selector of a Service. */
 import { type TreeMap, withTreeAt } from '../../../std/tree.ts'
 import type { Command, Ending, Invocation } from '../../command.ts'
 import { ALL_FLAG, changeFlags, LOCAL_FLAG, RECORD_FLAG } from '../../flag-groups.ts'

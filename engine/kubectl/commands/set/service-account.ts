@@ -1,4 +1,4 @@
-/** `kubectl set serviceaccount`. */
+/** `kubectl set serviceaccount`: sets the ServiceAccount of a Pod template. */
 import type { Command, Ending, Invocation } from '../../command.ts'
 import { ALL_FLAG, changeFlags, LOCAL_FLAG, RECORD_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe csr` shows: who asks, and for whom the certificate is to be. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The CertificateSigningRequest describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 import type { CertificateSigningRequest } from '../../../api/types.generated.ts'
 import { type RequestedCertificate, readRequest } from '../../../kinds/certificates/request.ts'
 import { requestState } from '../../../kinds/plain.ts'

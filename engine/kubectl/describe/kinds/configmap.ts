@@ -1,4 +1,8 @@
-/** What `kubectl describe configmap` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The ConfigMap describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { base64Length } from '../../../std/base64.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe cronjob` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The CronJob describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { type TreeMap, treeAt } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe daemonset` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The DaemonSet describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { treeAt } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'
@@ -6,7 +10,7 @@ import { podTemplateText } from '../pod-template.ts'
 import { annotationsText, eventLines, field, labelLines, labelSelectorText, labelText, mapAt, textAt } from '../text.ts'
 import { podsStatusText } from './replicaset.ts'
 
-/** Lines that stand in no column. */
+/** Upstream prints these lines without column alignment. */
 const COUNTS: readonly (readonly [string, string])[] = [
   ['Desired Number of Nodes Scheduled', 'desiredNumberScheduled'],
   ['Current Number of Nodes Scheduled', 'currentNumberScheduled'],

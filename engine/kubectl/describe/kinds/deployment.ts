@@ -1,4 +1,8 @@
-/** What `kubectl describe deployment` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, pkg/util/deployment */
+/**
+ * The Deployment describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, pkg/util/deployment
+ */
 
 import { sameTree, type TreeMap, treeAt, withoutKey } from '../../../std/tree.ts'
 import { askTyped, type Describe, type DescribeRequest, eventsAbout, itemsIn } from '../describer.ts'
@@ -31,7 +35,7 @@ const byAge = (a: TreeMap, b: TreeMap): number => {
   return left! < right! ? -1 : 1
 }
 
-/** The ReplicaSets a Deployment owns, and which of them is of its present template. */
+/** Lists the ReplicaSets that a Deployment controls and finds the one that matches its current template. */
 export function replicaSetsOf({ session, object, chunk }: Pick<DescribeRequest, 'session' | 'object' | 'chunk'>): {
   readonly old: readonly TreeMap[]
   readonly current: TreeMap | undefined

@@ -1,4 +1,8 @@
-/** What `kubectl describe endpoints` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The Endpoints describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import type { TreeMap } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

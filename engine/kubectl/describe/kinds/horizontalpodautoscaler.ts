@@ -1,4 +1,8 @@
-/** What `kubectl describe hpa` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The HorizontalPodAutoscaler describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { isMap, type TreeMap } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'
@@ -6,7 +10,7 @@ import { eventLines, field, headText, line, listAt, longTime, mapAt, orUnset, te
 
 type Titles = (metric: TreeMap, target: string) => string
 
-/** What is measured, by where it comes from; `target` is the field that says how much. */
+/** The title of a metric, by source type. `target` names the field that holds the target value. */
 const TITLES: Readonly<Record<string, Titles>> = {
   external: (metric, target) => `"${textAt(metric, 'metric', 'name')}" (${kindOfTarget(target)})`,
   pods: (metric) => `"${textAt(metric, 'metric', 'name')}" on pods`,
@@ -23,7 +27,7 @@ const kindOfTarget = (target: string): string => (target === 'averageValue' ? 't
 
 const shareText = (target: string): string => (target === 'averageUtilization' ? '  (as a percentage of request)' : '')
 
-/** Of an object's metric the type counts, even where another field holds the amount. */
+/** For an Object metric, `target.type` selects the field even if a different one is set. */
 function targetField(source: string, target: TreeMap): string {
   if (source === 'object') return target.type === 'AverageValue' ? 'averageValue' : 'value'
   return ['averageUtilization', 'averageValue'].find((name) => textAt(target, name)) ?? 'value'

@@ -1,4 +1,8 @@
-/** What `kubectl describe ingress` shows: which path leads to which Pods. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The Ingress describer. It resolves each backend to its endpoints.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
 import { isRefusal } from '../../refusal.ts'

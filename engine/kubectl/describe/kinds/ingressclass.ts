@@ -1,4 +1,8 @@
-/** What `kubectl describe ingressclass` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The IngressClass describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { isMap, treeAt } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe job` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The Job describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { humanDuration } from '../../../std/human-duration.ts'
 import { parseUnix } from '../../../std/time.ts'
@@ -7,10 +11,8 @@ import { type Describe, eventsAbout } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
 import { controlledBy, eventLines, field, headText, labelSelectorText, longTime, mapAt, textAt } from '../text.ts'
 
-/** The line, if there is anything to say. */
 const said = (title: string, text: string): string => (text ? field(title, text) : '')
 
-/** What was not said counts as its default. */
 const SPEC: readonly (readonly [title: string, name: string])[] = [
   ['Parallelism', 'parallelism'],
   ['Completions', 'completions'],
@@ -33,7 +35,7 @@ function timeLines(object: TreeMap): string {
 
 function podLines(object: TreeMap): string {
   const count = (name: string): string => textAt(object, 'status', name) || '0'
-  // Who never counted has not looked at the Job yet.
+  // `status.ready` is unset until the Job controller has synced the Job.
   const ready = textAt(object, 'status', 'ready') === '' ? '' : ` (${count('ready')} Ready)`
   const pods = `${count('active')} Active${ready} / ${count('succeeded')} Succeeded / ${count('failed')} Failed`
   const indexes = textAt(object, 'status', 'completedIndexes')

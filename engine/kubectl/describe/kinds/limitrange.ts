@@ -1,4 +1,8 @@
-/** What `kubectl describe limits` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The LimitRange describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import type { TreeMap } from '../../../std/tree.ts'
 import type { Describe } from '../describer.ts'
@@ -13,7 +17,7 @@ function rowsOf(limit: TreeMap): readonly string[] {
   )
 }
 
-/** A table with a line for each resource of each type; `space` stands before every line. */
+/** A table with one row per limit type and resource. `indent` prefixes every line. */
 export const limitsTable = (ranges: readonly TreeMap[], space = ''): string =>
   [
     'Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio',

@@ -1,4 +1,8 @@
-/** What `kubectl describe namespace` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The Namespace describer, including its ResourceQuotas and LimitRanges.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import type { TreeMap } from '../../../std/tree.ts'
 import { askTyped, type Describe, itemsIn } from '../describer.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe` shows of an IPAddress and a ServiceCIDR. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The IPAddress and ServiceCIDR describers.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 import { type Describe, eventsAbout } from '../describer.ts'
 import { clusterHeadText, datedConditions, eventLines, field, line, listAt, textAt } from '../text.ts'
 

@@ -1,10 +1,14 @@
-/** What `kubectl describe networkpolicy` shows: who may talk to whom. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The NetworkPolicy describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
 import type { Describe } from '../describer.ts'
 import { annotationsText, field, labelLines, labelSelectorText, line, listAt, mapAt, textAt } from '../text.ts'
 
-/** The two directions differ in words only. */
+/** Ingress and egress rules are formatted alike and differ only in these terms. */
 const DIRECTIONS = {
   ingress: { peers: 'from', title: 'From', end: 'source' },
   egress: { peers: 'to', title: 'To', end: 'destination' },

@@ -1,5 +1,5 @@
 /**
- * What `kubectl describe node` shows.
+ * The Node describer.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
@@ -84,7 +84,7 @@ function amountsText(title: string, amounts: TreeMap): string {
 
 const MOST_POOLS = 10
 
-/** Devices that only this node has, counted by who serves them. */
+/** Counts the node-local ResourceSlices and their devices by driver and pool. */
 function devicesText(slices: readonly TreeMap[]): string {
   if (slices.length === 0) return ''
   const keyOf = ({ spec }: TreeMap): string => `${textAt(spec, 'driver')}\t${textAt(spec, 'pool', 'name')}`
@@ -117,7 +117,7 @@ const systemText = (node: TreeMap): string =>
 
 const ZERO = quantityOf('0')
 
-/** Parts of a node, in its own allocatable amounts. */
+/** Formats a quantity with its percentage of the Node's allocatable resources. */
 interface Shares {
   readonly allocatable: TreeMap
   readonly text: (amounts: Amounts, name: string) => string
@@ -178,7 +178,7 @@ function podsText(node: TreeMap, pods: readonly TreeMap[], nowUnix: Millis): str
   ].join('')
 }
 
-/** Events of a node are filed under its uid, and by the kubelet under its name. */
+/** Controllers record a Node's Events under its UID, but the kubelet uses the Node's name as the UID. */
 function nodeEvents(request: DescribeRequest): readonly TreeMap[] | undefined {
   const byUid = eventsAbout(request)
   const renamed = withTreeAt(request.object, ['metadata', 'uid'], textAt(request.object, 'metadata', 'name')) as TreeMap

@@ -1,4 +1,8 @@
-/** What `kubectl describe pv` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The PersistentVolume describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { accessModesText } from '../../../kinds/core/persistentvolume/access-modes.ts'
 import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
@@ -32,7 +36,7 @@ function affinityText(object: TreeMap): string {
   return `Node Affinity:\t\n  Required Terms:\t${terms.length ? '\n' : '<none>\n'}${terms.join('')}`
 }
 
-/** A source that only volumes of the cluster have. */
+/** Handles the `local` source, which only PersistentVolumes have. */
 const sourceText = (spec: TreeMap): string =>
   isMap(spec.local)
     ? line(2, 'Type:\tLocalVolume (a persistent volume backed by local storage on a node)') +

@@ -1,4 +1,8 @@
-/** What `kubectl describe pvc` shows, with the Pods that use it. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The PersistentVolumeClaim describer, including the Pods that use the claim.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { accessModesText } from '../../../kinds/core/persistentvolume/access-modes.ts'
 import { type TreeMap, treeAt } from '../../../std/tree.ts'
@@ -18,7 +22,6 @@ import {
 } from '../text.ts'
 import { dataSourceText } from '../volumes.ts'
 
-/** The Pods that mount the claim. */
 function usersOf({ session, object, chunk }: DescribeRequest): readonly string[] {
   const [namespace, name] = ['namespace', 'name'].map((part) => textAt(object, 'metadata', part))
   return itemsIn(askTyped(session, `/api/v1/namespaces/${namespace}/pods`, { limit: chunk }))

@@ -1,4 +1,8 @@
-/** What `kubectl describe pod` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The Pod describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { qualityOfService } from '../../../kinds/core/pod/quality-of-service.ts'
 import type { Millis } from '../../../std/time.ts'
@@ -24,7 +28,7 @@ import { volumesText } from '../volumes.ts'
 
 const optional = (title: string, value: string): string => (value ? field(title, value) : '')
 
-/** kubectl itself knows two of the fields that variables may ask for. */
+/** kubectl resolves only two downward API fields. */
 const fieldReader =
   (pod: TreeMap): FieldReader =>
   (path) =>

@@ -1,4 +1,8 @@
-/** What `kubectl describe pdb` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The PodDisruptionBudget describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { treeAt } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe replicaset` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The ReplicaSet describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import type { TreeMap } from '../../../std/tree.ts'
 import { isRefusal } from '../../refusal.ts'

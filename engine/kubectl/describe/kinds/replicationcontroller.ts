@@ -1,4 +1,8 @@
-/** What `kubectl describe replicationcontroller` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The ReplicationController describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 import { type Describe, eventsAbout } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
 import { eventLines, field, headText, labelText, listAt, mapAt, reasonConditions, textAt } from '../text.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe quota` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The ResourceQuota describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { sortedKeysOf, type TreeMap } from '../../../std/tree.ts'
 import type { Describe } from '../describer.ts'
@@ -15,7 +19,7 @@ const SCOPES: Readonly<Record<string, string>> = {
     'Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.',
 }
 
-/** The scopes, and what each of them says, after a bullet. */
+/** The quota's scopes, followed by a bulleted explanation of each. */
 export function scopesText(quota: TreeMap, level: number, bullet: string): string {
   const scopes = listAt(quota, 'spec', 'scopes').map(String).sort()
   if (scopes.length === 0) return ''
@@ -23,7 +27,7 @@ export function scopesText(quota: TreeMap, level: number, bullet: string): strin
   return line(level, `Scopes:\t${scopes.join(', ')}`) + texts.map((text) => line(level, `${bullet} ${text}`)).join('')
 }
 
-/** What is used of what there may be, a resource a line. */
+/** One line per resource, with its usage and hard limit. */
 export function usageLines(quota: TreeMap, level: number): string {
   const hard = mapAt(quota, 'status', 'hard')
   return sortedKeysOf(hard)

@@ -1,5 +1,5 @@
 /**
- * What `kubectl describe role` shows: a line for each resource, with all that may be done to it, however the rules are cut.
+ * The Role and ClusterRole describer. Rules are split and regrouped into one row per resource with all its verbs.
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, staging/src/k8s.io/kubectl/pkg/util/rbac/rbac.go
  */
@@ -35,7 +35,7 @@ function rowsOf(rule: TreeMap): readonly Row[] {
   return [...resources, ...urls]
 }
 
-/** Rows about the same become one; paths stay apart. */
+/** Merges rows with the same group, resource and name. Non-resource URLs keep one row per verb. */
 function merged(rows: readonly Row[]): readonly Row[] {
   const found = new Map<string, Row>()
   for (const row of rows) {

@@ -1,4 +1,8 @@
-/** What `kubectl describe rolebinding` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The RoleBinding and ClusterRoleBinding describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 import type { Describe } from '../describer.ts'
 import { clusterHeadText, line, listAt, textAt } from '../text.ts'
 

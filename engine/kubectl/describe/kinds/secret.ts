@@ -1,4 +1,8 @@
-/** What `kubectl describe secret` shows: sizes, not values. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The Secret describer. It prints the size of each value, and only a ServiceAccount token in clear.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
 import type { Describe } from '../describer.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe service` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The Service describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { isList, type TreeMap } from '../../../std/tree.ts'
 import { askTyped, type Describe, eventsAbout, itemsIn } from '../describer.ts'
@@ -11,7 +15,7 @@ const isReady = (endpoint: TreeMap): boolean => mapAt(endpoint, 'conditions').re
 const hostPort = (address: string, port: string): string =>
   address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 
-/** The addresses behind a port, ready ones only. */
+/** The addresses of the ready endpoints for a port. */
 function addressesOf(slice: TreeMap, portName: string): readonly string[] {
   const addresses = listAt(slice, 'endpoints')
     .filter(isReady)

@@ -1,4 +1,8 @@
-/** What `kubectl describe serviceaccount` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The ServiceAccount describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 import { type Describe, eventsAbout } from '../describer.ts'
 import { eventLines, headText, listAt } from '../text.ts'
 

@@ -1,4 +1,8 @@
-/** What `kubectl describe statefulset` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The StatefulSet describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { type TreeMap, treeAt } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

@@ -1,4 +1,8 @@
-/** What `kubectl describe` shows of drivers on a node and of a class of attributes. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The CSINode and VolumeAttributesClass describers.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { type TreeMap, treeAt } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

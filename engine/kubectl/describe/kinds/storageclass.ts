@@ -1,4 +1,8 @@
-/** What `kubectl describe storageclass` shows. Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go */
+/**
+ * The StorageClass describer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
+ */
 
 import { type TreeMap, treeAt } from '../../../std/tree.ts'
 import { type Describe, eventsAbout } from '../describer.ts'

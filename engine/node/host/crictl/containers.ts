@@ -1,8 +1,8 @@
 /**
- * What crictl tells of single containers, and does to them. The beginning of an id is enough.
+ * The crictl commands for single containers: logs, inspect, stats, stop and rm. Each accepts an ID prefix.
  *
  * Upstream: cmd/crictl/{container,container_stats,logs}.go of kubernetes-sigs/cri-tools 1.36
- * Left out: what containers have written to disk and what they use of the processors, in `stats`.
+ * Left out: disk and CPU usage in `stats`.
  */
 
 import { executeTemplate, parseTemplate } from '../../../lang/go-template/template.ts'
@@ -21,7 +21,7 @@ import { valueOf } from './line.ts'
 import { containersOn, type Held } from './lists.ts'
 import { type Answer, fail, type Question, say, sayLines, sayTable, shown, type Verb } from './question.ts'
 
-/** The container that an id means, or why there is none. */
+/** Finds a container by ID prefix, or returns the error message. */
 export function meant(turn: Turn, id: string | undefined): Held | string {
   if (!id) return 'ID cannot be empty'
   const notFound = `rpc error: code = NotFound desc = an error occurred when try to find container "${id}": not found`
@@ -30,7 +30,7 @@ export function meant(turn: Turn, id: string | undefined): Held | string {
 
 const idsOf = ({ operands }: Question): readonly string[] => (operands.length > 0 ? operands : [''])
 
-/** One after another, each as the one before has left its machine; the first that fails ends it. */
+/** Runs an action on each container in order, and stops at the first failure. */
 const forEach =
   (act: (question: Question, held: Held) => Answer) =>
   (question: Question): Answer => {
@@ -44,9 +44,7 @@ const forEach =
     return say(stdout)
   }
 
-// ---- logs ----
-
-/** A time, or so long before now. */
+/** Parses a timestamp, or a duration before now. */
 function sinceOf(text: string, now: Millis): Millis | undefined {
   const duration = parseDuration(text)
   return typeof duration === 'number' ? now - duration : instantOf(text)
@@ -76,8 +74,6 @@ export const logs: Verb = {
       ? fail(question, 'logs takes one container ID; put flags before the ID')
       : forEach(logOf)(question),
 }
-
-// ---- inspect ----
 
 const instant = (at: Millis): string => (at <= 0 ? '0001-01-01T00:00:00Z' : timestamp(at))
 
@@ -122,7 +118,7 @@ function print(question: Question, told: Tree): Answer {
     : fail(question, `unsupported format: ${goQuote(format)}`)
 }
 
-/** One stands alone, several in a list. */
+/** Prints one container as an object and several as a list. */
 function inspectAll(question: Question): Answer {
   const found = idsOf(question).map((id) => meant(question.turn, id))
   const problem = found.find((held) => typeof held === 'string')
@@ -132,8 +128,6 @@ function inspectAll(question: Question): Answer {
 }
 
 export const inspect: Verb = { flags: 'output,o= template= quiet,q', answer: inspectAll }
-
-// ---- stats ----
 
 const MEBIBYTE = 2 ** 20
 
@@ -155,9 +149,7 @@ function listUsage(question: Question): Answer {
 
 export const stats: Verb = { flags: 'id= pod,p=', answer: listUsage }
 
-// ---- stop and rm ----
-
-/** The runtime does it a moment later, and the kubelet finds out when it looks. */
+/** Kills the container asynchronously. The kubelet notices at its next PLEG relist. */
 function kill({ turn }: Question, { record, id }: Held): Answer {
   after(turn, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
   return sayLines([id])

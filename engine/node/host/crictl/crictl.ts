@@ -1,9 +1,10 @@
 /**
- * `crictl`: the container runtime as one asks it without a kubelet. It knows containers and sandboxes by their ids, and of Pods no more than
- * their names. What is stopped here the kubelet starts again.
+ * `crictl`, the CRI command-line client. It calls the container runtime directly, so the kubelet restarts the
+ * containers that it stops.
  *
  * Upstream: kubernetes-sigs/cri-tools 1.36
- * Left out: lists in other forms than tables; following logs; making sandboxes and containers, inspecting sandboxes and images, removing them.
+ * Left out: list formats other than tables; following logs; creating sandboxes and containers; inspecting and removing
+ * sandboxes and images.
  */
 
 import type { Command, CommandHost } from '../../../shell/command.ts'

@@ -1,5 +1,5 @@
 /**
- * The images of a machine, as crictl lists and fetches them.
+ * `crictl images` and `crictl pull`.
  *
  * Upstream: cmd/crictl/image.go of kubernetes-sigs/cri-tools 1.36
  */
@@ -13,7 +13,7 @@ import { type ImageOnDisk, imageOnDisk, withImage } from '../../runtime/image-st
 import type { Flags } from './line.ts'
 import { type Answer, fail, imageId, type Question, say, sayLines, sayTable, shown, type Verb } from './question.ts'
 
-/** Of one repository, with or without a tag. */
+/** Matches an image name against a repository with an optional tag. */
 function isMeant(name: string, wanted: string | undefined): boolean {
   if (wanted === undefined) return true
   const reference = parseImage(wanted)
@@ -41,7 +41,7 @@ function listImages({ turn, flags, operands: [wanted] }: Question): Answer {
   return sayTable([['IMAGE', 'TAG', ...(flags.has('digests') ? ['DIGEST'] : []), 'IMAGE ID', 'SIZE'], ...rows])
 }
 
-/** It is told when it is there: by then the command has slept as long as that takes, and asks again. */
+/** Stores the image and sleeps for the pull time. The command then runs again and reports the image as up to date. */
 function pullImage(question: Question): Answer {
   const { turn, operands } = question
   const [name] = operands

@@ -1,11 +1,10 @@
 /**
- * What is typed behind `crictl`: flags of its own, a command, that command's flags, and then its operands. A flag that is not modelled is
- * refused, for a filter that does nothing would tell a wrong story.
+ * Parses a crictl command line. Unsupported flags are rejected, because an ignored filter would give misleading output.
  *
  * Upstream: cmd/crictl of kubernetes-sigs/cri-tools 1.36
  */
 
-/** By their long names; one that takes no value has an empty one for each time it was given. */
+/** Values by long flag name. A boolean flag has an empty value for each occurrence. */
 export type Flags = ReadonlyMap<string, readonly string[]>
 
 export interface Line {
@@ -25,7 +24,7 @@ function flagOf(text: string): Flag {
   return { name, letter, takesValue: text.endsWith('=') }
 }
 
-/** One flag, or several letters that stand together; undefined where one of them is not known. */
+/** Resolves one flag or a group of shorthands. Returns undefined if any is unknown. */
 function flagsIn(word: string, known: readonly Flag[]): readonly Flag[] | undefined {
   const named = (text: string) => known.find(({ name, letter }) => name === text || letter === text)
   const bare = word.replace(/^--?/, '')
@@ -35,7 +34,7 @@ function flagsIn(word: string, known: readonly Flag[]): readonly Flag[] | undefi
 
 const listOf = (known: readonly Flag[]): string => known.map(({ name }) => `--${name}`).join(', ') || 'no flag'
 
-/** Flags end at the first word that is none. `grammar` names those that are modelled; a text says what is wrong. */
+/** Parses flags up to the first operand. `grammar` lists the supported flags. Returns a string on error. */
 export function readLine(words: readonly string[], grammar: string): Line | string {
   const known = grammar.split(' ').filter(Boolean).map(flagOf)
   const flags = new Map<string, readonly string[]>()
@@ -53,5 +52,5 @@ export function readLine(words: readonly string[], grammar: string): Line | stri
   return { flags, operands }
 }
 
-/** Of a flag that was given several times the last counts. */
+/** The last value of a repeated flag wins. */
 export const valueOf = (flags: Flags, name: string): string | undefined => flags.get(name)?.at(-1)

@@ -1,5 +1,5 @@
 /**
- * `crictl ps` and `crictl pods`: what the runtime has, the newest first.
+ * `crictl ps` and `crictl pods`, which list containers and sandboxes, newest first.
  *
  * Upstream: cmd/crictl/{container,sandbox}.go of kubernetes-sigs/cri-tools 1.36
  */
@@ -16,7 +16,7 @@ import { runtimeLabels } from '../runtime-spec.ts'
 import { type Flags, valueOf } from './line.ts'
 import { type Answer, fail, imageId, type Question, sayLines, sayTable, shown, type Verb } from './question.ts'
 
-/** A container or a sandbox, as far as it is chosen by flags. */
+/** The fields of a container or sandbox that flags can filter on. */
 interface Entry {
   readonly id: string
   readonly name: string
@@ -61,8 +61,6 @@ const sandboxesOf = (turn: Turn, { pod, runtime }: PodRecord): readonly Entry[] 
     createdAt,
   }))
 
-// ---- which of them ----
-
 const CHOOSING = 'id= name= namespace= label= state,s= latest,l last,n= quiet,q no-trunc'
 
 const patternOf = (flags: Flags, name: string) => goPattern(valueOf(flags, name) ?? '')
@@ -76,7 +74,7 @@ function patternProblem(flags: Flags, name: string): string | undefined {
 
 interface States {
   readonly names: readonly string[]
-  /** As they are named to one who asks for another. */
+  /** The valid states as worded in the error message. */
   readonly told: string
 }
 
@@ -96,7 +94,7 @@ const isChosen = (flags: Flags, { id, name, namespace, labels }: Entry): boolean
   (patternOf(flags, 'namespace') as RegExp).test(namespace) &&
   (flags.get('label') ?? []).map((pair) => pair.split('=')).every(([key, value]) => labels[key!] === value)
 
-/** How many of the newest are asked for; none where all are. */
+/** The limit set by --last or --latest; 0 means no limit. */
 const newestOf = (flags: Flags): number => Math.max(Number(valueOf(flags, 'last') ?? 0), flags.has('latest') ? 1 : 0)
 
 const isIn = (state: string | undefined, entry: Entry): boolean =>
@@ -116,9 +114,7 @@ function list<T extends Entry>(question: Question, entries: readonly T[], { stat
   return flags.has('quiet') ? sayLines(chosen.map(({ id }) => id)) : sayTable([headings, ...chosen.map(row)])
 }
 
-// ---- the commands ----
-
-/** Those that run, unless others are asked for; the newest in whatever state. */
+/** Lists running containers by default. --last and --latest include every state. */
 function listContainers(question: Question): Answer {
   const { turn, flags } = question
   const state = newestOf(flags) > 0 ? undefined : (valueOf(flags, 'state') ?? (flags.has('all') ? '' : 'running'))

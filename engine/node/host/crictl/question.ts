@@ -1,4 +1,4 @@
-/** What the commands of crictl have in common: how they are asked, and how they answer. */
+/** The input type and output formatting shared by crictl subcommands. */
 
 import { digestOf } from '../../../images/registry/image-content.ts'
 import type { CommandOutput } from '../../../shell/command.ts'
@@ -18,7 +18,7 @@ export interface Question extends Line {
 export type Answer = CommandOutput
 
 export interface Verb {
-  /** Those that are modelled; see `readLine`. */
+  /** The supported flags, in the grammar of `parseCommandLine`. */
   readonly flags: string
   readonly answer: (question: Question) => Answer
 }
@@ -39,9 +39,9 @@ export const fail = ({ host }: Pick<Question, 'host'>, why: string): Answer => (
 
 const SHORT = 13
 
-/** An id as it stands in a table. */
+/** Truncates an ID for a table, unless --no-trunc is set. */
 export const shown = (flags: Flags, id: string): string =>
   flags.has('no-trunc') ? id : id.replace('sha256:', '').slice(0, SHORT)
 
-/** Of an image with this digest, which may have its repository before it. */
+/** Derives an image ID from a digest, which may have a repository prefix. */
 export const imageId = (digest: string): string => digestOf(`image ${digest.slice(digest.indexOf('@') + 1)}`)

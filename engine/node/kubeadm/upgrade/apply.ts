@@ -1,9 +1,9 @@
 /**
- * `kubeadm upgrade apply`: the first machine of a control plane, and with it the cluster, becomes a newer version. `kubeadm upgrade node` does
- * the same for every other machine, without asking whether it may.
+ * `kubeadm upgrade apply`, which upgrades the first control plane node and the cluster configuration, and `kubeadm
+ * upgrade node`, which upgrades each remaining node.
  *
  * Upstream: cmd/kubeadm/app/cmd/upgrade/{apply,node}.go, cmd/kubeadm/app/cmd/phases/upgrade
- * Left out: the question whether one is sure, which --yes answers.
+ * Left out: the confirmation prompt; --yes is required instead.
  */
 import { isControlPlane, needsAdmin, reading, wishesIn } from '../configuration.ts'
 import { RULES } from '../init.ts'
@@ -52,7 +52,7 @@ const replacing: Step = (desk) => ({
   out: `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${targetOf(desk)}" (timeout: 5m0s)...\n`,
 })
 
-/** What the cluster says of itself; all else stays as somebody may have changed it. */
+/** Updates only kubernetesVersion, preserving other edits to the ClusterConfiguration. */
 const newConfiguration = ({ notes }: Desk) => {
   const text = (notes.configuration ?? '').replace(/^kubernetesVersion: .*$/m, `kubernetesVersion: ${notes.target}`)
   return [configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: text })]
@@ -95,9 +95,7 @@ export const APPLY_STEPS: readonly Step[] = [
   done,
 ]
 
-// ---- every other machine ----
-
-/** It becomes what the cluster is. */
+/** The target is the version in the ClusterConfiguration. */
 const follow: Step = ({ notes }) => ({ keeps: { target: wishesIn(notes.configuration ?? '').version ?? '' } })
 
 const onControlPlane = (steps: readonly Step[], instead: string): readonly Step[] => [

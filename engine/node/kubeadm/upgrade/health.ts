@@ -1,5 +1,6 @@
 /**
- * Whether a cluster is well enough to be upgraded: it can run a Job, the machines of its control plane are ready, and have their manifests.
+ * The health checks before an upgrade: the cluster can run a Job, the control plane Nodes are Ready, and the static Pod
+ * manifests exist.
  *
  * Upstream: cmd/kubeadm/app/phases/upgrade/health.go
  */
@@ -36,7 +37,7 @@ const jobFor = (name: string, version: string): Draft => ({
 
 const nodesOf = (desk: Desk): readonly Node[] => listed<Node>(desk, '/api/v1/nodes')
 
-/** Where nothing may be placed there is nothing to try. */
+/** The Job is skipped if all Nodes are unschedulable. */
 const createJob: Step = (desk) => {
   const job = `${NAME}-${EPOCH + desk.now}`
   const out = '[upgrade] Running cluster health checks\n'
@@ -94,5 +95,5 @@ const judge =
     return judged(desk, checks, `${prefix}preflight checks failed`)
   }
 
-/** `prefix`: what the refusal begins with. */
+/** `prefix` starts the error message. */
 export const healthy = (prefix: string): readonly Step[] => [createJob, judge(prefix)]

@@ -1,5 +1,5 @@
 /**
- * `kubeadm upgrade plan`: what a cluster could be upgraded to, and what would become of each of its parts.
+ * `kubeadm upgrade plan`: lists the available upgrades and the target version of each component.
  *
  * Upstream: cmd/kubeadm/app/cmd/upgrade/plan.go, cmd/kubeadm/app/phases/upgrade/compute.go
  */
@@ -22,7 +22,7 @@ const table = (rows: readonly Row[]): string => alignRows(rows, { minimum: 10, p
 const rowsOf = (component: string, running: readonly Running[], target: string): readonly Row[] =>
   running.map(({ node, version }) => [component, node, version, target])
 
-/** The series that kubeadm knows ends with its own. */
+/** The latest release, capped at kubeadm's own minor version. */
 function latestFor(own: string): readonly [version: string, warning: string | undefined] {
   if (minorOf(own) >= minorOf(LATEST)) return [LATEST, undefined]
   const series = seriesOf(own)
@@ -34,7 +34,7 @@ interface Upgrade {
   readonly target: string
 }
 
-/** The last release of the same series, and the latest of all. */
+/** Offers the latest patch of the current minor version, and the latest stable release. */
 function upgradesFor(cluster: string, stable: string, patch: string): readonly Upgrade[] {
   const within = { title: `version in the v${seriesOf(cluster)} series`, target: patch }
   return [

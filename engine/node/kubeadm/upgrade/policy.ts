@@ -1,24 +1,24 @@
 /**
- * How far the parts of a cluster may be apart, and so what it may be upgraded to.
+ * The version skew policy for upgrades.
  *
  * Upstream: cmd/kubeadm/app/phases/upgrade/policy.go
- * Left out: versions before their release.
+ * Left out: pre-release versions.
  */
 import { compareVersions, minorOf } from '../../../images/registry/releases.ts'
 import type { Running } from './running.ts'
 
 interface Versions {
-  /** What it shall be. */
+  /** The target version. */
   readonly wanted: string
   readonly cluster: string
   readonly kubeadm: string
   readonly kubelets: readonly Running[]
 }
 
-/** So far may a kubelet be behind its API server. */
+/** The number of minor versions by which a kubelet may lag the API server. */
 const KUBELET_SKEW = 3
 
-/** What nobody can force. */
+/** Errors that --force cannot bypass. */
 function fatalErrors({ wanted, cluster, kubeadm }: Versions): readonly string[] {
   const [to, from, own] = [minorOf(wanted), minorOf(cluster), minorOf(kubeadm)]
   const chosen = `Specified version to upgrade to "${wanted}" is`

@@ -1,4 +1,4 @@
-/** What runs in a cluster, and of which version: by the images of its Pods, and by what kubelets say of themselves. */
+/** Finds the versions of running components, from Pod image tags and Node status. */
 import type { Draft } from '../../../api/object.ts'
 import type { Deployment, Node, Pod } from '../../../api/types.generated.ts'
 import { askAsAdmin, type Desk } from '../workflow.ts'
@@ -37,6 +37,5 @@ export function corednsVersion(desk: Desk): string {
   return tagOf((body as Partial<Deployment>).spec?.template.spec?.containers[0]?.image)
 }
 
-/** Of the API server that answers. */
 export const serverVersionOf = (desk: Desk): string =>
   String((askAsAdmin(desk, ['GET', '/version']).body as Draft).gitVersion ?? '')

@@ -1,9 +1,9 @@
 /**
- * One part of a control plane after another becomes a newer one: its manifest is replaced, and its kubelet does the rest. What was changed by
- * hand in a manifest is not in the new one; the old one is kept aside.
+ * Upgrades the control plane one static Pod at a time: replaces its manifest and waits for the kubelet to restart it.
+ * Manual edits are lost; the old manifest is backed up.
  *
  * Upstream: cmd/kubeadm/app/phases/upgrade/staticpods.go
- * Left out: copies of what etcd has stored, and taking an etcd back that does not come up.
+ * Left out: etcd data backups, and restoring them if etcd fails to start.
  */
 import type { Pod } from '../../../api/types.generated.ts'
 import { minutes, seconds, timestamp } from '../../../std/time.ts'
@@ -25,7 +25,7 @@ import {
 } from '../workflow.ts'
 import { componentPods, SYSTEM } from './running.ts'
 
-/** In the order in which they are replaced, with the certificates that they get anew. */
+/** The components in upgrade order, with the certificates renewed for each. */
 const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {
   etcd: ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client'],
   'kube-apiserver': ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client', 'apiserver-etcd-client'],
@@ -60,7 +60,7 @@ const begin: Step = (desk) => {
   }
 }
 
-/** The mirror tells which version of a manifest its kubelet runs. */
+/** The config hash on the mirror Pod, which identifies the manifest that the kubelet runs. */
 function hashOf(desk: Desk, component: string): string {
   const { body } = askAsAdmin(desk, ['GET', `${SYSTEM}/pods/${component}-${machineName(desk)}`])
   return (body as Partial<Pod>).metadata?.annotations?.[CONFIG_HASH] ?? ''
@@ -71,7 +71,7 @@ const replace =
   (desk): Told => {
     const preparing = `${SAYS} Preparing for "${component}" upgrade\n`
     const [path, backup] = [pathOf(component), backupOf(desk, component)]
-    // An API server that is replaced gets another certificate for its etcd, which then has to know it.
+    // Upgrading the API server renews its etcd client certificate, so etcd is restarted too.
     const isTouched = isNew(desk, component) || (component === 'etcd' && isNew(desk, 'kube-apiserver'))
     if (!isTouched) {
       const out = `${preparing}${SAYS} Current and new manifests of ${component} are equal, skipping upgrade\n`
@@ -92,7 +92,7 @@ const replace =
 
 const PATIENCE = minutes(5)
 
-/** The manifests of before are put back; that of etcd only if it was the one that failed. */
+/** Restores the old manifests. etcd is rolled back only if it was the component that failed. */
 function takenBack(desk: Desk, component: string): Told {
   for (const one of (desk.notes.replaced ?? '').split(' '))
     if (one !== 'etcd' || component === 'etcd') write(desk, { [pathOf(one)]: textAt(desk, backupOf(desk, one)) ?? '' })
@@ -116,7 +116,7 @@ const running =
     return desk.now - desk.since < PATIENCE ? { takes: seconds(1), again: true } : takenBack(desk, component)
   }
 
-/** Notes must say what it becomes (`target`) and how the cluster was made (`configuration`). */
+/** Requires `target` (the version) and `configuration` (the ClusterConfiguration) in the workflow data. */
 export const REPLACING: readonly Step[] = [
   begin,
   ...Object.keys(CERTIFICATES).flatMap((component) => [

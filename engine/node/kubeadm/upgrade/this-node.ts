@@ -1,4 +1,7 @@
-/** What every node gets when it is upgraded, whatever it is: the configuration for its kubelet, which that reads when it is started again. */
+/**
+ * The final upgrade phases: writing the kubelet configuration, which applies at the next kubelet restart, and upgrading
+ * the addons.
+ */
 import { klogLine } from '../../../std/klog.ts'
 import { EPOCH } from '../../../std/time.ts'
 import { KUBELET_CONFIG } from '../../host/files.ts'
@@ -34,7 +37,7 @@ export const kubeletConfigured: Step = ({ notes }) => ({
 
 const ADD_ONS = ['coredns', 'kube-proxy'] as const
 
-/** They wait until all machines of the control plane are upgraded. */
+/** Addons are upgraded only after all control plane nodes are. */
 export const upgradeAddOns: Step = (desk): Told => {
   if (!isControlPlane(desk))
     return {

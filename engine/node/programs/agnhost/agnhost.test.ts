@@ -5,7 +5,7 @@ const { run, settle } = cluster({ nodes: 1 })
 
 const IMAGE = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0'
 
-/** What a Pod of the image prints that is called with these arguments. */
+/** Runs an agnhost Pod with these arguments and returns its logs. */
 function printed(name: string, ...args: readonly string[]): string {
   expect(run(`kubectl run ${name} --image=${IMAGE} --restart=Never -- ${args.join(' ')}`).err).toBe('')
   settle()

@@ -1,8 +1,8 @@
 /**
- * agnhost, the image of Kubernetes' own tests: one program with many commands, each a small program of its own.
+ * agnhost, the Kubernetes e2e test image: one binary that dispatches to a subcommand.
  *
  * Upstream: test/images/agnhost
- * Left out: its other commands, which say so.
+ * Left out: subcommands that are not listed here; they exit with an error.
  */
 import type { NodeProgram } from '../node-host.ts'
 import { conversionWebhook } from './conversion-webhook.ts'
@@ -22,7 +22,6 @@ import {
 } from './serving.ts'
 import { admissionWebhook } from './webhook.ts'
 
-/** Says that it does nothing, and does nothing. */
 const pause: NodeProgram = {
   run: (_state, input) => [
     null,

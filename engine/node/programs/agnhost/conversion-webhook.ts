@@ -1,5 +1,5 @@
 /**
- * A webhook of conversion for tests: what one version calls `hostPort` is `host` and `port` in the other.
+ * `agnhost crd-conversion-webhook`: converts between `hostPort` in v1 and `host` plus `port` in v2.
  *
  * Upstream: test/images/agnhost/crd-conversion-webhook
  */
@@ -19,7 +19,7 @@ interface Converted {
 const FIRST = 'stable.example.com/v1'
 const SECOND = 'stable.example.com/v2'
 
-/** A sentence where it cannot be done. */
+/** Returns the converted object or an error message. */
 function convert(object: Converted, wanted: string): Converted | string {
   const { hostPort, host, port, ...rest } = object
   const same = { ...rest, apiVersion: wanted }

@@ -1,4 +1,4 @@
-/** Flags of agnhost's commands, as cobra reads them: `--port=80`, `--port 80`, `-t 10`. */
+/** Flag parsing for agnhost's subcommands, in cobra's forms: `--port=80`, `--port 80`, `-t 10`. */
 
 import type { ProgramHost } from '../../../images/program.ts'
 import { parseDuration } from '../../../std/duration.ts'
@@ -6,7 +6,7 @@ import type { Millis } from '../../../std/time.ts'
 
 type Argv = Pick<ProgramHost, 'argv'>
 
-/** The value of the first of these names that was given. */
+/** Returns the value of the first flag that has one of these names. */
 export function flagText({ argv }: Argv, ...names: readonly string[]): string | undefined {
   for (const [at, word] of argv.entries()) {
     const [, name = '', value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? []

@@ -1,9 +1,9 @@
 /**
- * `agnhost test-service-account-issuer-discovery`: judges a token of a ServiceAccount as a stranger would, who asks its issuer for the keys
- * that it signs with.
+ * `agnhost test-service-account-issuer-discovery`: validates a ServiceAccount token as an OIDC relying party, using the
+ * issuer's discovery document and JWKS.
  *
  * Upstream: test/images/agnhost/openidmetadata
- * Left out: issuers outside of the cluster; claims are printed as JSON, not as Go writes them.
+ * Left out: issuers outside the cluster. Claims are printed as JSON instead of in Go's format.
  */
 import { AUDIENCE, type Claims, claimsOf, KEY } from '../../../apiserver/service-account-claims.ts'
 import { fileText } from '../../../images/asker.ts'
@@ -16,7 +16,7 @@ const ACCOUNT_TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token'
 
 type Found = { readonly [Name in string]?: unknown }
 
-/** What lies at an address of the API server, for whoever this Pod is. */
+/** Fetches JSON from the API server with the Pod's ServiceAccount token. Returns an error message on failure. */
 function read(address: string, host: ProgramHost): Found | string {
   const url = urlOf(address)!
   const answer = host.fetch(url.host, url.port, {
@@ -32,7 +32,7 @@ function read(address: string, host: ProgramHost): Found | string {
   return answer.code === 200 ? (JSON.parse(answer.body) as Found) : `${answer.code}: ${answer.body}`
 }
 
-/** Why a token is not to be trusted; nothing where it is. */
+/** Returns the validation error, or undefined if the token is valid. */
 function objection(claims: Claims | undefined, host: ProgramHost): string | undefined {
   const provider = read(`${AUDIENCE}/.well-known/openid-configuration`, host)
   if (typeof provider === 'string') return provider

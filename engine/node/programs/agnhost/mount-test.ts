@@ -1,6 +1,6 @@
 /**
- * `agnhost mounttest`: says what a volume looks like from inside: its file system, modes, owners, contents. The order of what it does is
- * part of what it promises, because one call both writes a file and reads it.
+ * `agnhost mounttest`: prints the file system type, modes, owners and contents of paths in a volume. The order of the
+ * operations matters, because one invocation can write a file and then read it.
  *
  * Upstream: test/images/agnhost/mounttest
  */
@@ -26,13 +26,13 @@ interface Said {
 
 const LETTERS = 'rwxrwxrwx'
 
-/** As Go writes the nine bits. */
+/** Formats the permission bits like Go's FileMode. */
 const permissionText = (mode: number): string =>
   `-${[...LETTERS].map((letter, at) => (mode & (1 << (8 - at)) ? letter : '-')).join('')}`
 
 const KIND_LETTERS = { directory: 'd', link: 'L', file: '' } as const
 
-/** Go writes what is special in front, and a hyphen only where nothing is. */
+/** Go prefixes the type and special bits, and prints a hyphen only if there are none. */
 function modeText({ kind, mode }: FileNode): string {
   const special = [mode & 0o4000 && 'u', mode & 0o2000 && 'g', mode & 0o1000 && 't'].filter(Boolean).join('')
   const front = KIND_LETTERS[kind] + special
@@ -108,7 +108,7 @@ interface State {
 
 const AGAIN_AFTER = seconds(2)
 
-/** Reads a file again and again: until it holds what was expected, or, where nothing is, until the time is up. */
+/** Polls a file until it has the expected content or the retry time expires. */
 function look(state: State, path: string, host: ProgramHost): readonly [State, ProgramOutput] {
   const now = host.now()
   if (now >= state.until) return [state, { exit: state.failed ? 1 : 0 }]

@@ -1,8 +1,9 @@
 /**
- * `agnhost netexec`: a web server that says who it is and who asks, calls others on request, runs a command, and can be told to go.
+ * `agnhost netexec`: an HTTP and UDP server that reports its hostname and the client's IP address, dials other servers,
+ * runs shell commands and exits on request.
  *
  * Upstream: test/images/agnhost/netexec
- * Left out: SCTP, uploads, TLS; `/shell` answers what a command printed at once, and does not wait for one that takes time.
+ * Left out: SCTP, uploads, TLS. `/shell` returns only immediate output and does not wait for long-running commands.
  */
 
 import { isFetchFailure, type ProgramOutput } from '../../../images/program.ts'
@@ -14,7 +15,7 @@ import type { NodeHost, NodeProgram } from '../node-host.ts'
 import { shell } from '../shell.ts'
 import { flagNumber, flagText } from './flags.ts'
 
-/** When it leaves, and with which code. */
+/** A pending exit requested through /exit or /shutdown. */
 export interface Leaving {
   readonly code: number
 }
@@ -104,13 +105,13 @@ function answer(request: HttpRequest, host: NodeHost): HttpResponse {
   return path ? path(queryOf(request), host, request) : plain(`NOW: ${now(host)}`)
 }
 
-/** It can be told to answer every request as if another had come. */
+/** Applies `--http-override`, which routes every request to one path. */
 function meant(request: HttpRequest, host: NodeHost): HttpRequest {
   const instead = flagText(host, 'http-override')
   return instead ? { ...request, method: 'GET', path: instead } : request
 }
 
-/** Probes come so often that they are left out. */
+/** Kubelet probes are not logged, because they would flood the log. */
 function logLine({ method, path, headers }: HttpRequest, host: NodeHost): ProgramOutput {
   if (headers.some(([name, value]) => name === 'User-Agent' && value.startsWith('kube-probe/'))) return {}
   return { stderr: `${slashedTime(host.now())} ${method} ${path}\n` }
@@ -118,7 +119,7 @@ function logLine({ method, path, headers }: HttpRequest, host: NodeHost): Progra
 
 const LEAVES = ['/exit', '/shutdown']
 
-/** What it says to a packet by UDP; nothing to what it does not know. */
+/** Handles a UDP command. Unknown commands get an empty reply. */
 function answerDatagram({ body, remote }: HttpRequest, host: NodeHost): HttpResponse {
   const said = body.trim().toLowerCase()
   if (said === 'hostname') return plain(host.hostname)
@@ -139,7 +140,7 @@ function serve(state: Leaving | null, request: HttpRequest, host: NodeHost): rea
   return [{ code: Number(query.get('code') || 0) }, { response, ...stderr, wakeAt }]
 }
 
-/** What a Go program does that has not asked for signals. */
+/** The exit code of a Go program that has no signal handler. */
 const GO_EXIT = 2
 
 export const netExec: NodeProgram<Leaving | null> = {

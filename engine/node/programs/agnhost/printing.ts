@@ -1,5 +1,5 @@
 /**
- * Commands of agnhost that print something and end: what they were called with, how names are resolved here, lines for a log.
+ * agnhost subcommands that print and exit: entrypoint-tester, the DNS commands, connect and logs-generator.
  *
  * Upstream: test/images/agnhost/{entrypoint-tester,dns,logs-generator,connect}
  */
@@ -21,7 +21,7 @@ export const dnsServerList = printing((host) => ({ stdout: `${resolverConfig(hos
 
 const PROBLEMS = { refused: 'REFUSED', timeout: 'TIMEOUT', 'no-such-host': 'DNS', unreachable: 'OTHER' } as const
 
-/** Knocks at a port and says in one word what came of it. */
+/** Opens a TCP connection and prints the failure category, if any. */
 export const connect = printing((host) => {
   const [, name, port] = /^(.+):(\d+)$/.exec(host.argv.slice(2).find((word) => !word.startsWith('-')) ?? '') ?? []
   if (!name) return { stderr: 'UNKNOWN: address: missing port in address\n', exit: 1 }
@@ -44,7 +44,7 @@ function logLine(line: number, { draw, now, hostname }: ProgramHost): string {
   return `I${month}${day} ${clock}.${micros}       1 logs_generator.go:76] ${line} ${pick(METHODS, drawn('method'))} ${path} ${code}\n`
 }
 
-/** So many lines, evenly over a time. */
+/** Writes `--log-lines-total` lines, spread evenly over `--run-duration`. */
 export const logsGenerator: Program<number> = {
   run: (state, input, host) => {
     const line = state ?? 0

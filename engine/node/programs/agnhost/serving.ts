@@ -1,8 +1,9 @@
 /**
- * The other servers of agnhost: each answers one kind of question.
+ * The small single-purpose servers of agnhost.
  *
- * Upstream: test/images/agnhost/{serve-hostname,test-webserver,liveness,porter,fakegitserver,guestbook,nettest,grpc-health-checking}
- * Left out: UDP, SCTP, TLS; what nettest says to others; services of other names in checks over gRPC.
+ * Upstream:
+ * test/images/agnhost/{serve-hostname,test-webserver,liveness,porter,fakegitserver,guestbook,nettest,grpc-health-checking}
+ * Left out: UDP, SCTP, TLS; nettest's requests to its peers; named services in gRPC health checks.
  */
 
 import { isProblem } from '../../../images/file-tree.ts'
@@ -19,7 +20,7 @@ import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../../../s
 import { type Millis, seconds } from '../../../std/time.ts'
 import { flagNumber, flagText } from './flags.ts'
 
-/** What a Go program does that has not asked for signals. */
+/** The exit codes of a Go program that has no signal handler. */
 const GO_EXITS = { SIGTERM: 2, SIGINT: 2 } as const
 
 export const serveHostname = serving({
@@ -38,7 +39,7 @@ function fileAt(request: HttpRequest, { files }: ProgramHost): HttpResponse {
   return page(`<pre>\n${names.map((name) => `<a href="${name}">${name}</a>\n`).join('')}</pre>\n`)
 }
 
-/** Serves every file there is in the container. */
+/** Serves the container's file system. */
 export const testWebserver = serving({
   ports: (host) => [flagNumber(host, 'port', 80)],
   answer: fileAt,
@@ -56,7 +57,7 @@ function liveness(startedAt: number, request: HttpRequest, host: ProgramHost): H
   return age > HEALTHY_FOR ? plain(`error: ${age / 1000}`, 500) : plain('ok')
 }
 
-/** Well for ten seconds, then sick. */
+/** /healthz succeeds for ten seconds and fails afterwards. */
 export const sickSoon: Program<number> = {
   run: (state, input, host) => {
     const startedAt = state ?? host.now()
@@ -68,7 +69,7 @@ export const sickSoon: Program<number> = {
 
 interface Speaker {
   readonly startedAt: Millis
-  /** What somebody made it say. */
+  /** The status forced through /make-serving or /make-not-serving. */
   readonly made?: Health
 }
 
@@ -80,7 +81,7 @@ function healthOf({ startedAt, made }: Speaker, host: ProgramHost): Health {
   return made === 'NOT_SERVING' || isOver ? 'NOT_SERVING' : 'SERVING'
 }
 
-/** Says over gRPC how it is, and over HTTP one tells it what to say. */
+/** Serves gRPC health checks, and HTTP endpoints that set the reported status. */
 export const grpcHealthChecking: Program<Speaker> = {
   run: (known, input, host) => {
     const state = known ?? { startedAt: host.now() }
@@ -107,7 +108,7 @@ function ported(request: HttpRequest, host: ProgramHost): HttpResponse {
   return sniffed(isJson ? JSON.stringify({ Method: request.method, Body: value }) : value)
 }
 
-/** Says on each port what the environment says for that port. */
+/** Responds on each port with the value of its SERVE_PORT_<port> environment variable. */
 export const porter = serving({
   ports: (host) => host.environment.flatMap(([name]) => Number(PORT_VARIABLE.exec(name)?.[1] ?? []) || []),
   answer: ported,
@@ -129,7 +130,7 @@ const EMPTY_BOOK: Book = { entries: {}, replicas: [] }
 
 type Turned = readonly [Book, ProgramOutput]
 
-/** Asks another guestbook; undefined when it does not answer. */
+/** Calls another guestbook server. Returns undefined on failure. */
 function askBook(host: ProgramHost, name: string, path: string): string | undefined {
   const port = flagNumber(host, 'backend-port', 6379)
   const request = { method: 'GET', path, headers: [], body: '', remote: '127.0.0.1:50000', local: `${name}:${port}` }
@@ -166,7 +167,7 @@ function inBook(book: Book, request: HttpRequest, host: ProgramHost): readonly [
 
 const TRY_AGAIN = seconds(1)
 
-/** A replica asks its primary for what there is, until that answers. */
+/** Registers a replica with its primary and copies the entries, retrying until the primary responds. */
 function register(book: Book, host: ProgramHost): Turned {
   const primary = flagText(host, 'replicaof')
   if (!primary) return [book, {}]
@@ -177,7 +178,7 @@ function register(book: Book, host: ProgramHost): Turned {
   return [{ ...book, entries: JSON.parse(said).data }, { stderr: `Registered to node: ${primary}\n` }]
 }
 
-/** A page that keeps what visitors say at a primary and reads it from replicas. */
+/** A key-value store that writes to a primary and reads from replicas. */
 export const guestbook: Program<Book> = {
   run: (state, input, host) => {
     const book = state ?? EMPTY_BOOK
@@ -195,7 +196,7 @@ type Heard = Readonly<Record<string, number>>
 
 const sourceIn = ({ body }: HttpRequest): string => /"Source"\s*:\s*"([^"]*)"/.exec(body)?.[1] ?? ''
 
-/** Counts who has written to it. */
+/** Counts the /write requests of each peer. */
 export const netTest: Program<Heard> = {
   run: (state, input, host) => {
     const heard = state ?? {}

@@ -1,5 +1,5 @@
 /**
- * A webhook of admission for tests: each path refuses or changes what bears a mark.
+ * `agnhost webhook`: the admission webhook of the e2e tests. Each path denies or mutates objects that carry a marker.
  *
  * Upstream: test/images/agnhost/webhook
  */
@@ -34,7 +34,7 @@ const refusing = (...reasons: readonly (string | false)[]): Verdict => {
   return message ? { allowed: false, status: { metadata: {}, message } } : FINE
 }
 
-/** For reasons where others give messages. */
+/** Denies with `status.reason` instead of `status.message`, as some upstream handlers do. */
 const because = (holds: boolean, reason: string): Verdict =>
   holds ? { allowed: false, status: { metadata: {}, reason } } : FINE
 
@@ -51,7 +51,7 @@ const isMarked = (texts: Texts | undefined): boolean => markOn(texts) === 'webho
 const has = (containers: readonly Container[] | undefined, name: string): boolean =>
   containers?.some((one) => one.name === name) === true
 
-/** One stage leads to the next. */
+/** Each invocation adds the next stage, so that tests can observe the order of webhooks. */
 function inStages({ data = {} }: Reviewed): Verdict {
   if (data['mutation-stage-1'] === 'yes') return adding('/data/mutation-stage-2', 'yes')
   return data['mutation-start'] === 'yes' ? adding('/data/mutation-stage-1', 'yes') : FINE
@@ -67,7 +67,7 @@ const withInitContainer = ({ metadata, spec }: Reviewed): Verdict =>
 
 type Judge = (object: Reviewed, sidecar: string, operation: string) => Verdict
 
-/** One mark keeps an object from being written, another from being deleted. */
+/** `webhook-disallow` denies writes and `webhook-nondeletable` denies deletion. */
 const guarding =
   (what: string, unwanted: string): Judge =>
   ({ data }, _sidecar, operation) =>
@@ -114,7 +114,7 @@ interface Review {
   }
 }
 
-/** How long it thinks before it answers; of one mark for longer than anybody waits. */
+/** The response delay. `wait-forever` exceeds every webhook timeout. */
 function thinking(path: string, { metadata }: Reviewed): Millis {
   if (path === '/always-allow-delay-5s') return seconds(5)
   return path === '/pods' && markOn(metadata?.labels) === 'wait-forever' ? hours(1) : 0

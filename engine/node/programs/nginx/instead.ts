@@ -1,6 +1,6 @@
 /**
- * nginx where it does not simply serve the pages of its image: it is configured by files that somebody mounted, is asked something, or cannot write
- * what it must.
+ * nginx beyond the default static server: startup with a mounted configuration, reloads, command-line options (`-t`,
+ * `-s`, `-v`) and startup failures on unwritable paths.
  */
 
 import { accessLine } from '../../../images/access-log.ts'
@@ -20,16 +20,14 @@ const said = (host: NodeHost, text: string, level = 'emerg'): string =>
 
 const emergency = (host: NodeHost, text: string): string => `${said(host, text)}nginx: [emerg] ${text}\n`
 
-// ---- configured ----
-
-/** Directives that name somebody behind this server. */
+/** Collects the directives that name an upstream host. */
 const leading = (directive: Directive): readonly Directive[] => {
   const { name, args, inside } = directive
   const isLeading = name === 'proxy_pass' || (name === 'server' && args.length > 0)
   return [...(isLeading ? [directive] : []), ...inside.flatMap(leading)]
 }
 
-/** It wants to know its neighbours when it starts, and not only when they are needed. */
+/** nginx resolves upstream hosts at startup and fails if one does not resolve. */
 function checkNeighbours(http: readonly Directive[], host: NodeHost): void {
   const groups = http.filter(({ name }) => name === 'upstream').map(({ args }) => args[0])
   for (const { args, at } of http.flatMap(leading)) {
@@ -39,7 +37,7 @@ function checkNeighbours(http: readonly Directive[], host: NodeHost): void {
   }
 }
 
-/** What is configured, or why nobody can say. */
+/** Returns the validated configuration or an error message. */
 function configured(host: NodeHost): readonly Directive[] | string {
   try {
     const http = readConfiguration(host.files())
@@ -61,7 +59,7 @@ function begin(host: NodeHost, name: string): readonly [string, ProgramOutput] {
   return [JSON.stringify(http), { listens, stdout: `${name}: start worker processes\n` }]
 }
 
-/** Files that change mean nothing to it until it is told to read them again. */
+/** Configuration changes take effect only on reload (SIGHUP). */
 function reload(state: string, host: NodeHost): readonly [string, ProgramOutput] {
   const http = configured(host)
   if (typeof http === 'string') return [state, { stderr: said(host, http) }]
@@ -75,7 +73,7 @@ function serve(state: string, request: HttpRequest, host: NodeHost, name: string
   return [state, { response, ...(!isProbe(request) && { stdout: accessLine(request, response, host) }) }]
 }
 
-/** Its state is the configuration that it has read. */
+/** The program's state is the parsed configuration as JSON. */
 export const configuredNginx =
   (name: string): NodeProgram<string>['run'] =>
   (state = '', input, host) => {
@@ -84,8 +82,6 @@ export const configuredNginx =
     if (input.type !== 'signal') return [state, {}]
     return input.signal === 'SIGHUP' ? reload(state, host) : [state, { exit: 0 }]
   }
-
-// ---- asked ----
 
 const TESTED = `nginx: the configuration file ${MAIN_FILE} syntax is ok\nnginx: configuration file ${MAIN_FILE} test is successful\n`
 
@@ -123,8 +119,6 @@ function asked(host: NodeHost, name: string): ProgramOutput {
   return { stderr: `nginx: invalid option: "${option.slice(1)}"\n`, exit: 1 }
 }
 
-// ---- hindered ----
-
 const CACHE = '/var/cache/nginx'
 
 const FAILURES: Partial<Readonly<Record<FileProblem, string>>> = {
@@ -135,7 +129,7 @@ const FAILURES: Partial<Readonly<Record<FileProblem, string>>> = {
 const refused = (host: NodeHost, what: string, problem: FileProblem): string =>
   emergency(host, `${what} failed (${FAILURES[problem]})`)
 
-/** It wants to keep what is being sent under /var/cache, and its number under /run. */
+/** nginx must be able to write temporary files under /var/cache and its PID file under /run. */
 function hindrance(host: NodeHost): string | undefined {
   const files = host.files()
   const failed = ['/var/cache', CACHE, `${CACHE}/client_temp`]

@@ -1,7 +1,8 @@
 /**
- * The configuration that nginx comes with. It only says what the server does anyway, so it is there when somebody looks, and not before.
+ * The default configuration files of the nginx image. They only describe the built-in behavior, so they are overlaid on
+ * read instead of being stored per container.
  *
- * Left out: types of files, and parts that are commented out.
+ * Left out: mime.types and most commented-out sections.
  */
 
 import {
@@ -72,14 +73,14 @@ const FILES = Object.entries({ [`${TOP}/nginx.conf`]: MAIN, [`${TOP}/conf.d/defa
 const MOUNT = { at: '', files: FILES.reduce(withText, noFiles), readOnly: true, fileSystem: 'overlay', source: '' }
 const USUAL = fileTree([MOUNT], () => 0)
 
-/** A volume hides what lay in its place. */
+/** A volume hides the files under its mount point. */
 const isHidden = ({ mounts }: FileTree, path: string): boolean =>
   mounts.some(({ at }) => at.startsWith(TOP) && `${path}/`.startsWith(`${at}/`))
 
 function withUsual(own: FileTree): FileTree {
   const usual = (path: string): FileTree | undefined =>
     path.startsWith('/etc') && !isHidden(own, normalPath(path)) ? USUAL : undefined
-  /** A file is written beside those that nobody has looked at. */
+  /** Creates the parent directories that exist only in the overlay, so that a file can be written there. */
   const makePlace = (path: string): void => {
     for (const directory of ancestors(normalPath(path)).slice(0, -1))
       if (!own.stat(directory) && usual(directory)?.stat(directory)) own.makeDirectory(directory)

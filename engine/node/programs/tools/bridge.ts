@@ -1,8 +1,8 @@
 /**
- * `bridge`: behind which port, or on which other machine, a hardware address is to be found, and what is plugged into cni0.
+ * The `bridge` command: shows the forwarding database (MAC address to port or remote machine) and the ports of cni0.
  *
  * Upstream: iproute2 6.1
- * Left out: vlan, mdb, and every change.
+ * Left out: vlan, mdb and all modifications.
  */
 
 import type { Finished } from '../../../shell/command.ts'
@@ -10,7 +10,7 @@ import { bridgeFdb, bridgeLink } from '../../network/ip-command.ts'
 import type { NodeHost } from '../node-host.ts'
 import { isOnMachine, networkOf } from './kernel-view.ts'
 
-/** Who asks for one device is not told its name in each line. */
+/** Filters lines by device and removes the device name from them, as iproute2 does. */
 export function ofDevice(lines: string, device: string | undefined): string {
   if (device === undefined) return lines
   const wanted = lines.split('\n').filter((line) => line.includes(` dev ${device} `))

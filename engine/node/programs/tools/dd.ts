@@ -1,8 +1,8 @@
 /**
- * `dd`: copies a file block by block, most often to make a large one out of nothing, and says how far it came.
+ * The `dd` command, mostly used to create large files from /dev/zero.
  *
  * Upstream: busybox 1.36, GNU coreutils 9.1
- * Left out: skip, seek, conversions, standard input and output; how long a real disk takes.
+ * Left out: skip, seek, conversions, stdin and stdout; realistic timing.
  */
 
 import { type FileTree, isProblem } from '../../../images/file-tree.ts'
@@ -27,7 +27,7 @@ const bytesOf = (text: string): number => {
   return Number(digits ?? 0) * (UNITS[unit] ?? 1)
 }
 
-/** What never ends, and is nothing worth keeping. */
+/** Infinite sources. Only the size of their output is stored. */
 const ENDLESS: ReadonlySet<string> = new Set(['/dev/zero', '/dev/urandom', '/dev/random'])
 
 interface Source {
@@ -42,7 +42,7 @@ function sourceOf(files: FileTree, path: string): Source | undefined {
   return node?.kind === 'file' ? { text: node.text, size: sizeOf(node) } : undefined
 }
 
-/** Both tools measure what they copied; one says it once, the other twice. */
+/** The transfer summary. GNU dd prints the size in both SI and binary units. */
 function amount(host: NodeHost, bytes: number): string {
   const mebibytes = (bytes / 1024 ** 2).toFixed(1)
   if (isBusybox(host))

@@ -1,9 +1,9 @@
 /**
- * `df` and `du`: how full disks are, and what takes the room. A container's root, its own files and its machine's disk are one and the same
- * disk, which is why one Pod can fill it for all.
+ * `df` and `du`. A container's root file system and its local volumes share the machine's disk, so one Pod can fill it
+ * for all.
  *
  * Upstream: busybox 1.36, GNU coreutils 9.1
- * Left out: inodes, what is masked below /proc.
+ * Left out: inodes, masked paths under /proc.
  */
 
 import { type FileTree, isProblem, type Mount } from '../../../images/file-tree.ts'
@@ -28,7 +28,7 @@ interface Disk {
 const KIB = 1024
 const OF_THE_SYSTEM = 3_900_000
 
-/** A file takes whole blocks. */
+/** The size in KiB, rounded up to 4 KiB blocks. */
 const blocksOf = (bytes: number): number => Math.ceil(bytes / 4096) * 4
 
 const sizeOf = ({ files }: Mount): number =>
@@ -44,7 +44,7 @@ export function machineDisk({ capacity, images }: Machine): Pick<Disk, 'size' | 
 
 const SMALL = 65_536
 
-/** What has no size is not listed: control groups, and what the kernel makes up. */
+/** Pseudo file systems (cgroup2, /proc) are not listed. */
 const hasSize = ({ at, fileSystem }: Mount): boolean => fileSystem !== 'cgroup2' && !at.startsWith('/proc')
 
 function disksOf(host: NodeHost): readonly Disk[] {
@@ -92,7 +92,7 @@ function busyboxDisks(disks: readonly Disk[], isHuman: boolean, unit: number): s
   return `${'Filesystem'.padEnd(20)} ${title.padStart(9)}      Used Available Use% Mounted on\n${lines.join('')}`
 }
 
-/** The mount that a path lies in. */
+/** Returns the mount that contains a path. */
 const diskAt = (disks: readonly Disk[], path: string): Disk =>
   disks
     .filter(({ at }) => at === '/' || path === at || path.startsWith(`${at}/`))
@@ -121,10 +121,10 @@ interface Measured {
   readonly size: number
 }
 
-/** A directory takes a block itself. */
+/** A directory itself takes one block. */
 const OF_A_DIRECTORY = 4
 
-/** All directories from below, each with everything in it. */
+/** Returns the size of a path and reports each directory in post-order. */
 function measure(files: FileTree, path: string, each: (found: Measured) => void): number {
   const node = files.lstat(path || '/')
   if (node?.kind === 'link') return 0

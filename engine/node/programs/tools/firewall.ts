@@ -1,8 +1,8 @@
 /**
- * `iptables-save` and `nft`: the rules by which a machine's kernel leads packets, for a Pod on the machine's network that may see them.
+ * `iptables-save` and `nft`: print the machine's netfilter rules. They require NET_ADMIN and the host network.
  *
  * Upstream: iptables 1.8.11 (nf_tables), nft 1.1
- * Left out: everything that changes rules; of nft all but the tables of kube-proxy and of the agent for NetworkPolicies.
+ * Left out: modifying rules; nft tables other than those of kube-proxy and the NetworkPolicy agent.
  */
 
 import type { Finished } from '../../../shell/command.ts'
@@ -18,7 +18,7 @@ import { isOnMachine, mayUse, rulesOf } from './kernel-view.ts'
 
 const VERSION = 'iptables-save v1.8.11 (nf_tables)'
 
-/** A Pod's own network has no rules. */
+/** A Pod's own network namespace has no rules. */
 export function iptablesSaveIn(host: NodeHost, [, option, name = '']: readonly string[]): Finished {
   if (!mayUse(host, 'NET_ADMIN'))
     return {
@@ -37,7 +37,7 @@ export function iptablesSaveIn(host: NodeHost, [, option, name = '']: readonly s
   return { out: out.join('') }
 }
 
-/** What is asked for, and its text; undefined where there is no such table. */
+/** The supported nft commands. Each returns undefined if its table does not exist. */
 const NFT_TABLES: Readonly<Record<string, (rules: KernelRules) => string | undefined>> = {
   [`list table inet ${POLICY_TABLE}`]: ({ policed }) => policed && policyTable(policed),
   'list table ip kube-proxy': ({ proxy }) =>

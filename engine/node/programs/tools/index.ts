@@ -1,4 +1,6 @@
-/** What one looks around with inside a container, by name. Which image has which of them is in runtime/image-files.ts. */
+/**
+ * The diagnostic and administration commands, by name. ../registry/image-files.ts decides which of them an image has.
+ */
 
 import { atOnce, type Command, type CommandHost, type Finished } from '../../../shell/command.ts'
 import { openssl } from '../../../shell/commands/openssl/openssl.ts'
@@ -35,7 +37,10 @@ const withFiles =
   (host) =>
     atOnce((command) => run(host, command))
 
-/** The kernel tells its messages only to those who administrate the machine; gVisor's, which is nobody else's, to everybody. Left out: what it jokes about. */
+/**
+ * Reading the kernel log requires CAP_SYSLOG, except in a gVisor sandbox, which has its own kernel. gVisor's joke boot
+ * messages are left out.
+ */
 function dmesg(program: NodeHost): Finished {
   const { turn, pod } = program.kernel()
   if (host().isInGvisor(turn, pod.pod)) return { out: '[   0.000000] Starting gVisor...\n' }
@@ -44,23 +49,23 @@ function dmesg(program: NodeHost): Finished {
   return { err: `dmesg: ${why}: Operation not permitted\n`, code: 1 }
 }
 
-/** What one does on a machine. */
+/** Commands that administer a machine. */
 const onHost =
   (name: 'aptCache' | 'aptMark' | 'chroot' | 'crictl' | 'ctr' | 'journalctl' | 'systemctl'): Make =>
   (program) =>
     host()[name](program) as Command
 
-/** A machine finds the packages of Kubernetes; a container has no way to the Internet. */
+/** apt on a machine has the Kubernetes repositories; in a container it has only the distribution's packages. */
 const packages: Make = (program) =>
   (program.kernel().pod.pod.metadata.uid === HOST ? host().apt(program) : apt(program)) as Command
 
-/** An editor needs every key, and this terminal gives whole lines. */
+/** Editors need raw key input, but the terminal is line-buffered. */
 const editor = (_host: NodeHost, [name, file = 'FILE']: readonly string[]): Finished => ({
   err: `${name}: kubefold does not model full-screen programs in containers.\nWrite a file with "cat > ${file}" and Ctrl-D at its end; change it with "sed -i".\n`,
   code: 1,
 })
 
-/** The daemons are started by systemd; by hand one asks them for their version. */
+/** systemd starts these daemons; on the command line they support only `--version`. */
 const said = ([name, flag]: readonly string[], version: string): Finished =>
   flag === '--version'
     ? { out: `${version}\n` }
@@ -125,7 +130,7 @@ const TOOLS: Readonly<Record<string, Make>> = {
   vim: asked(editor),
 }
 
-/** The image has it, and yet it is not here. */
+/** A command that the image contains but kubefold does not implement. */
 const unknown = (name: string): Command =>
   atOnce(() => ({ err: `${name}: kubefold does not model this program\n`, code: 1 }))
 

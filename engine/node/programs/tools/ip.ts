@@ -1,9 +1,9 @@
 /**
- * `ip`: the interfaces, addresses, routes and neighbours of a Pod, or of the machine for a Pod on its network.
+ * The `ip` command: links, addresses, routes and neighbors of a Pod, or of the machine for a hostNetwork Pod.
  *
- * Upstream: busybox 1.36, and iproute2 6.1 where an image has it
- * Left out: tunnels, rules, statistics. Of all changes only `ip link set` for the cable of a Pod; the others are refused, or said not to be
- * modelled where they would be allowed. The kubelet's probes do not notice a cable that is down.
+ * Upstream: busybox 1.36, and iproute2 6.1 in images that have it
+ * Left out: tunnels, policy routing, statistics, and all modifications except `ip link set` on a Pod's veth. The
+ * kubelet's probes do not notice a veth that is down.
  */
 
 import type { Finished } from '../../../shell/command.ts'
@@ -47,7 +47,7 @@ interface Asked {
 const OBJECTS = ['address', 'link', 'route', 'neighbour', 'rule', 'tunnel']
 const VERBS = ['show', 'list', 'ls', 'lst', 'get', 'add', 'append', 'change', 'delete', 'flush', 'replace', 'set']
 
-/** Words may be cut short: `ip a`, `ip r`. */
+/** Expands an abbreviation: `ip a`, `ip r`. */
 const whole = (words: readonly string[], word: string): string | undefined =>
   words.find((name) => name.startsWith(word))
 
@@ -75,13 +75,13 @@ function chosen(host: NodeHost, { rest, object }: Asked): readonly Link[] | Fini
 
 const isList = (found: readonly Link[] | Finished): found is readonly Link[] => Array.isArray(found)
 
-/** Addresses of one family, if one was named. */
+/** Filters the addresses by `-4` or `-6`. */
 function ofFamily({ options }: Asked, link: Link): Link {
   const family = options.has('-4') ? 'inet' : options.has('-6') ? 'inet6' : undefined
   return family ? { ...link, addresses: link.addresses.filter(([own]) => own === family) } : link
 }
 
-/** Everything about an address in one line. */
+/** The `-o` format: one line per address. */
 const oneLine = (link: Link): readonly string[] => {
   const lines = addressLines(link)
   return link.addresses.map((_address, i) => `${link.index}: ${link.name}${lines[2 * i]}\\${lines[2 * i + 1]}`)
@@ -106,7 +106,7 @@ function interfaces(host: NodeHost, { options }: Asked, links: readonly Link[]):
   return options.has('-o') ? heads.map((lines) => lines.join('\\')) : heads.flat()
 }
 
-/** iproute2 says who made a route. */
+/** Unlike busybox, iproute2 prints the protocol of a route. */
 const routes = (host: NodeHost): readonly string[] =>
   routeLines(host).map((line) =>
     hasLargeTools(host)
@@ -124,7 +124,7 @@ function routeTo(host: NodeHost, address = ''): string {
   return `${address} via ${gatewayOf(networkOf(host).podCidr!)} dev eth0 src ${own} uid ${host.user.uid} \n    cache `
 }
 
-/** A Pod knows its gateway, and whom else it spoke to on the same machine. */
+/** A Pod's neighbor table holds only its gateway. */
 function neighbours(host: NodeHost, { rest }: Asked): readonly string[] {
   const network = networkOf(host)
   if (isOnMachine(host)) return ofDevice(ipNeigh(network), deviceIn(rest)).trimEnd().split('\n')
@@ -136,7 +136,7 @@ const RULES = ['0:\tfrom all lookup local ', '32766:\tfrom all lookup main ', '3
 
 const CHANGES: ReadonlySet<string> = new Set(['add', 'append', 'change', 'delete', 'flush', 'replace', 'set'])
 
-/** `ip link set veth… down`: the one change that is modelled. */
+/** `ip link set veth… up|down`, the only supported modification. */
 function switched(host: NodeHost, { object, verb, rest }: Asked): Finished | undefined {
   const { turn } = host.kernel()
   const [name, wish] = rest.filter((word) => word !== 'dev')

@@ -1,8 +1,9 @@
 /**
- * `iptables -L` and `iptables -S`: a machine's rules, chain by chain.
+ * `iptables -L` and `iptables -S`: list a machine's rules by chain.
  *
  * Upstream: iptables 1.8.11 (nf_tables)
- * Left out: everything that changes rules, for kube-proxy and Flannel would write theirs again; counting packets; the tables raw and security.
+ * Left out: modifying rules (kube-proxy and Flannel would restore theirs); packet counters; the raw and security
+ * tables.
  */
 
 import type { Finished } from '../../../shell/command.ts'
@@ -29,7 +30,10 @@ const LETTERS: Readonly<Record<string, string>> = {
 
 const MODELLED = ['-L', '-S', '-t', '-n', '-v', '-w', '-V', '--line-numbers']
 
-/** Each flag by itself, and what follows a letter that takes a word: `-nvL` is three flags, `-Ln` asks for the chain `n`. */
+/**
+ * Splits combined flags. -L, -S and -t take the rest as their value: `-nvL` is three flags, but `-Ln` lists the chain
+ * `n`.
+ */
 function wordsOf(word: string): readonly string[] {
   if (!/^-[^-]/.test(word)) return word.split('=').map((part) => (Object.hasOwn(LETTERS, part) ? LETTERS[part]! : part))
   const [, letters = '', rest] = /^-([^LSt]*[LSt]?)(.*)$/.exec(word)!
@@ -67,7 +71,7 @@ function show(host: NodeHost, words: readonly string[]): Finished {
   return list(chains, names, { isNumeric, isVerbose, hasLineNumbers: words.includes('--line-numbers') })
 }
 
-/** A Pod's own network has no rules. */
+/** A Pod's own network namespace has no rules. */
 export function iptables(host: NodeHost, argv: readonly string[]): Finished {
   const words = argv.slice(1).flatMap(wordsOf)
   if (words.includes('-V')) return { out: `${VERSION}\n` }

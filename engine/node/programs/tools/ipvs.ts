@@ -1,9 +1,9 @@
 /**
- * `ipvsadm -Ln` and `ipset list`: what kube-proxy in IPVS mode has told the kernel.
+ * `ipvsadm -Ln` and `ipset list`: the kernel state that kube-proxy programs in IPVS mode.
  *
  * Upstream: ipvsadm 1.31, ipset 7.17
- * Left out: connections, which are over at once here, and all counters; how much memory a set takes, with what it is seeded,
- * and the order of hashed entries, here by text; everything that changes something.
+ * Left out: active connections and all counters; a set's memory size and hash seed; hash order (entries are sorted as
+ * text); all modifications.
  */
 
 import type { Finished } from '../../../shell/command.ts'
@@ -30,7 +30,7 @@ const asksForList = (flags: readonly string[]): boolean => {
   return /^[Ll]*n[Ll]*$/.test(letters) && /[Ll]/.test(letters)
 }
 
-/** In other modes the kernel balances nothing, nor is there anything of kube-proxy in a Pod's own network. */
+/** Returns undefined unless kube-proxy is in IPVS mode and the Pod uses the host network. */
 function balancing(host: NodeHost): Proxying | undefined {
   const proxy = isOnMachine(host) ? rulesOf(host).proxy : undefined
   return proxy?.mode === 'ipvs' ? proxy : undefined
@@ -57,7 +57,7 @@ const REVISIONS: Readonly<Record<SetType, number>> = {
   'hash:ip,port,net': 8,
 }
 
-/** Rules of iptables that look into a set. */
+/** Counts the iptables rules that match against a set. */
 const referencesTo = (rules: string, name: string): number => rules.split(`--match-set ${name} `).length - 1
 
 const setText = ({ name, type, entries }: IpSet, rules: string): string =>

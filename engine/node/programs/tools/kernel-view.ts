@@ -1,4 +1,7 @@
-/** What the tools ask the kernel: which interfaces and routes there are here, what this container may do, and whose tools these are. */
+/**
+ * Kernel state for the diagnostic tools: the container's interfaces, routes, netfilter rules and capabilities, and
+ * which tool variants the image has.
+ */
 
 import { BUSYBOX_PATH } from '../../../images/registry/image-files.ts'
 import type { Finished } from '../../../shell/command.ts'
@@ -11,7 +14,7 @@ import type { NodeHost } from '../node-host.ts'
 
 export const isBusybox = ({ files }: NodeHost): boolean => files().lstat(BUSYBOX_PATH) !== undefined
 
-/** iproute2 brings `ss`; where it is, `ip` and `ping` are the larger ones too. */
+/** An image that has `ss` also has the full `ip` and `ping` instead of busybox's. */
 export const hasLargeTools = ({ files }: NodeHost): boolean => files().lstat('/bin/ss') !== undefined
 
 export const networkOf = (host: NodeHost): MachineNetwork => {
@@ -20,24 +23,27 @@ export const networkOf = (host: NodeHost): MachineNetwork => {
   return nodes ? flannelSees(machine.network, leasesOf(nodes as Parameters<typeof leasesOf>[0])) : machine.network
 }
 
-/** A Pod on its machine's network sees that. */
+/** Whether the Pod is in the machine's network namespace. */
 export const isOnMachine = (host: NodeHost): boolean => host.kernel().pod.pod.spec.hostNetwork === true
 
 const uidOf = (host: NodeHost): string => host.kernel().pod.pod.metadata.uid
 
-/** What kube-proxy and others have told the kernel of this machine. */
+/** The rules that kube-proxy and other agents have programmed on this machine. */
 export const rulesOf = (host: NodeHost): KernelRules => {
   const { machine, at } = host.kernel().turn
   return at.outside!().rules(machine.name)
 }
 
-/** The machine's own, whatever kube-proxy added. */
+/** The machine's IPv4 addresses, without the Service IPs that kube-proxy binds. */
 export const ownAddresses = (host: NodeHost): readonly string[] =>
   machineLinks(networkOf(host)).flatMap(({ name, addresses }) =>
     addresses.flatMap(([family, text]) => (family === 'inet' && name !== 'lo' ? [text.split('/')[0]!] : [])),
   )
 
-/** In IPVS mode an interface that is never up has the addresses of all Services. Where nobody chose a mode, nobody has to ask. */
+/**
+ * In IPVS mode, the dummy interface kube-ipvs0 holds all Service IPs. Only a bare machine can have a non-default mode,
+ * so others skip the lookup.
+ */
 function linksOnMachine(host: NodeHost): readonly Link[] {
   const network = networkOf(host)
   const links = machineLinks(network)
@@ -49,13 +55,13 @@ function linksOnMachine(host: NodeHost): readonly Link[] {
 export const linksIn = (host: NodeHost): readonly Link[] =>
   isOnMachine(host) ? linksOnMachine(host) : podLinks(networkOf(host), uidOf(host))
 
-/** As busybox prints them. */
+/** The routes in busybox's format. */
 export const routeLines = (host: NodeHost): readonly string[] => {
   const text = isOnMachine(host) ? ipRoute(networkOf(host)) : podIpRoute(networkOf(host), uidOf(host))
   return (text ?? '').split('\n').filter((line) => line !== '')
 }
 
-/** Whether this container may do what a capability allows. */
+/** Whether the container is privileged or has added the capability. */
 export function mayUse(host: NodeHost, capability: string): boolean {
   const context = host.kernel().container.securityContext
   return (
@@ -64,13 +70,13 @@ export function mayUse(host: NodeHost, capability: string): boolean {
   )
 }
 
-/** Whoever may not change the network is told so by the kernel; whoever may finds that there is nothing to change here. */
+/** The error for a network modification: EPERM without NET_ADMIN, and "not modeled" with it. */
 export const unchangeable = (host: NodeHost, refusal: string, code: number): Finished =>
   mayUse(host, 'NET_ADMIN')
     ? { err: `${refusal.split(':')[0]}: kubefold does not model changing a network by hand\n`, code }
     : { err: `${refusal}: Operation not permitted\n`, code }
 
-/** How busybox refuses words that it does not understand. */
+/** busybox's usage error. */
 export const busyboxUsage = (name: string, usage: string, problem?: string): Finished => ({
   err: `${problem ? `${name}: ${problem}\n` : ''}BusyBox v1.36.1 multi-call binary.\n\nUsage: ${name} ${usage}\n`,
   code: 1,

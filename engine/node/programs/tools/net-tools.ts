@@ -1,8 +1,8 @@
 /**
- * The older tools beside `ip`: `ifconfig`, `route`, `arp`; and `netstat` and `ss`, which say who listens.
+ * The net-tools commands (`ifconfig`, `route`, `arp`, `netstat`) and `ss`.
  *
  * Upstream: busybox 1.36, and iproute2 6.1 for ss
- * Left out: counters of packets and bytes, connections that stand, UDP and UNIX sockets.
+ * Left out: packet and byte counters, established connections, UDP and Unix sockets.
  */
 
 import type { Finished } from '../../../shell/command.ts'
@@ -78,7 +78,7 @@ function rowOf(line: string): Row {
   return { destination, gateway: behind('via') ?? '0.0.0.0', mask: netmask(range), device: behind('dev') ?? 'eth0' }
 }
 
-/** `route`, and `netstat -r` with other last columns. */
+/** Shared by `route` and `netstat -r`, which differ in the last columns. */
 function routingTable(host: NodeHost, isNumeric: boolean, columns: readonly [title: string, values: string]): string {
   const [title, values] = columns
   const lines = routeLines(host).map((line) => {
@@ -111,11 +111,11 @@ export function arp(host: NodeHost): Finished {
 interface Listener {
   readonly address: string
   readonly port: number
-  /** `1/nginx`; a dash for processes that are not seen from here. */
+  /** `1/nginx`, or `-` for a process outside this PID namespace. */
   readonly owner: string
 }
 
-/** Servers written in Go open one socket for both families of addresses. */
+/** Go servers open one dual-stack socket. */
 const IN_GO: ReadonlySet<string> = new Set([
   'agnhost',
   'coredns',
@@ -131,7 +131,7 @@ const socketsOf = ({ ports, program }: Process, owner: string): readonly Listene
     (IN_GO.has(program.split(' ', 1)[0]!) ? ['::'] : ['0.0.0.0', '::']).map((address) => ({ address, port, owner })),
   )
 
-/** All containers of a Pod share its ports; those on the machine's network share the machine's. */
+/** The containers of a Pod share a network namespace; hostNetwork Pods share the machine's. */
 function listenersIn(host: NodeHost): readonly Listener[] {
   const { turn, pod } = host.kernel()
   const pods = isOnMachine(host) ? recordsIn(turn.machine).filter((record) => record.pod.spec.hostNetwork) : [pod]
@@ -144,7 +144,7 @@ function listenersIn(host: NodeHost): readonly Listener[] {
   return [...pods.flatMap(({ processes }) => processes.flatMap((one) => socketsOf(one, ownerOf(one)))), ...daemons]
 }
 
-/** Who may connect: anybody, whatever the address. */
+/** The wildcard peer address of the same family. */
 const anybody = (address: string): string => (address === '::' ? address : '0.0.0.0')
 
 const end = ({ address, port }: { readonly address: string; readonly port: number | '*' }): string =>
@@ -170,7 +170,7 @@ export function netstat(host: NodeHost, argv: readonly string[]): Finished {
   return { out: title + head + rows.join('') }
 }
 
-/** Addresses end and ports begin at the colon. */
+/** Aligns the address and the port at the colon. */
 const socketText = (address: string, port: string, width: number): string =>
   `${address.padStart(width)}:${port.padEnd(5)}`
 

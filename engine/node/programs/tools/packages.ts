@@ -1,10 +1,10 @@
 /**
- * `apt-get install` and `apk add` in a container: how a tool comes into one that lacks it, until the container is made anew. Mirrors are near, but a
- * Pod that cannot ask for a name does not find them.
+ * `apt-get install` and `apk add` in a container. Installed tools last until the container is recreated. The mirrors
+ * are reachable only if the Pod can resolve DNS names.
  *
  * Upstream: apt 2.6, apk-tools 2.14
- * Left out: what is in packages other than tools for looking around (who installs them is told), what they depend on, removing them. Ubuntu has
- * the versions of Debian.
+ * Left out: the content of packages other than diagnostic tools (apt prints a notice), dependencies, removal. Ubuntu
+ * uses Debian's package versions.
  */
 
 import {
@@ -17,7 +17,7 @@ import {
 import { type Millis, seconds } from '../../../std/time.ts'
 import type { NodeHost } from '../node-host.ts'
 
-/** What is printed one after the other, each piece so much later than the last. */
+/** One step of a command's output, with its delay after the previous step. */
 type Piece = readonly [after: Millis, say: () => CommandOutput]
 
 const inTurn =
@@ -40,7 +40,7 @@ const says =
 interface Package {
   readonly version: string
   readonly bytes: number
-  /** Once it is unpacked. */
+  /** The installed size. */
   readonly kilobytes: number
   readonly programs: readonly string[]
 }
@@ -54,20 +54,20 @@ const packed = (version: string, bytes: number, kilobytes: number, ...programs: 
   programs,
 })
 
-/** Those that are asked for and exist, or else the first that does not. */
+/** Splits the requested packages into existing and missing ones. */
 const chosen = (packages: Packages, names: readonly string[]) => ({
   found: names.flatMap((name) => (Object.hasOwn(packages, name) ? [[name, packages[name]!] as const] : [])),
   missing: names.filter((name) => !Object.hasOwn(packages, name)),
 })
 
-/** Whether somebody answers who is asked for the mirror's name. */
+/** Whether the nameserver responds to a query for the mirror. */
 function isOnline({ ask, files }: NodeHost, mirror: string): boolean {
   const text = files().read('/etc/resolv.conf')
   const [, nameserver] = /^nameserver (\S+)/m.exec(typeof text === 'string' ? text : '') ?? []
   return nameserver !== undefined && ask?.(nameserver, { name: `${mirror}.`, type: 'A' }) !== undefined
 }
 
-/** Why nothing can be written where programs lie. */
+/** Returns the error if /bin is not writable. */
 function obstacle({ files }: CommandHost): string | undefined {
   const place = '/bin/.new'
   const failed = files.write(place, '')
@@ -85,8 +85,6 @@ function unpack({ files }: CommandHost, { programs }: Package): void {
 }
 
 const namesIn = (argv: readonly string[]): readonly string[] => argv.slice(2).filter((word) => !word.startsWith('-'))
-
-// ---- Debian ----
 
 const DEBIAN: Packages = {
   'bind9-dnsutils': packed('1:9.18.49-1~deb12u3', 158_488, 501, 'dig', 'nslookup'),
@@ -111,7 +109,7 @@ const DEBIAN: Packages = {
   wget: packed('1.21.3-1+deb12u1', 937_340, 3521, 'wget'),
 }
 
-/** They are there as well, and nothing is in them here. */
+/** Packages that can be installed but contain no files. */
 const EMPTY =
   'amqp-tools apache2 apache2-utils apt-transport-https apt-utils bash-completion build-essential bzip2 cmake cron default-jdk default-jre default-mysql-client dumb-init ffmpeg file fio g++ gcc gettext git gnupg gnupg2 gpg haproxy htop imagemagick iotop iperf iperf3 iptables libffi-dev libpq-dev libssl-dev libxml2-dev locales locales-all lsb-release make man-db mariadb-client maven mysql-client nginx nmap nodejs npm openjdk-17-jdk openjdk-17-jre openjdk-21-jdk openssh-client openssh-server openssl php php-cli php-fpm pkg-config postgresql-client python-is-python3 python3-dev python3-pip python3-venv redis-tools rsync ruby screen siege software-properties-common sqlite3 stress stress-ng sudo supervisor sysstat tini tmux tree tzdata unzip wrk xz-utils zip zlib1g-dev'
 
@@ -155,10 +153,10 @@ function mirrorFor({ files }: CommandHost): Mirror {
   return typeof release === 'string' && release.includes('\nID=ubuntu\n') ? OF_UBUNTU : OF_DEBIAN
 }
 
-/** Where apt keeps what there is to install: images come without it. */
+/** The package index. Images ship without it, so `apt-get update` must run first. */
 const LISTS = '/var/lib/apt/lists/packages'
 
-/** What is done is only said to a person. */
+/** apt prints "Done" only on a TTY. */
 const steps = ({ isAtTerminal }: NodeHost, ...names: readonly string[]): string =>
   names.map((name) => `${name}...${isAtTerminal ? ' Done' : ''}\n`).join('')
 
@@ -256,7 +254,7 @@ const locked = (why: string): string =>
     ? `E: Could not open lock file ${LOCK} - open (13: ${why})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), are you root?\n`
     : `E: Could not open lock file ${LOCK} - open (30: ${why})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), is another process using it?\n`
 
-/** `-qq` keeps everything to itself but what goes wrong. */
+/** `-qq` suppresses everything except errors. */
 const quietly = (pieces: readonly Piece[], { argv }: CommandHost): readonly Piece[] =>
   argv.includes('-qq') ? pieces.map(([after, say]) => [after, () => ({ ...say(), stdout: '' })]) : pieces
 
@@ -272,8 +270,6 @@ function aptPieces(command: CommandHost, host: NodeHost): readonly Piece[] {
   const mirror = mirrorFor(command)
   return isOnline(host, mirror.host) ? updated(command, host, mirror) : offline(host, mirror)
 }
-
-// ---- Alpine ----
 
 const ALPINE: Packages = {
   bash: packed('5.2.37-r0', 0, 1300, 'bash'),

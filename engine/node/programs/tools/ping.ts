@@ -1,9 +1,9 @@
 /**
- * `ping` and `traceroute`: does anybody answer, how fast, and over which machines. Each packet is followed like any other, so a cut link or a
- * missing route shows; a Service's address answers nobody, because there is no machine behind it.
+ * `ping` and `traceroute`. Each packet goes through the network model, so a broken link or a missing route shows up. A
+ * ClusterIP does not reply, because it is a virtual address.
  *
- * Upstream: busybox 1.36, and iputils 20221126 where an image has it
- * Left out: IPv6, other sizes of packets in the time they take, ICMP errors that ping would show with -v.
+ * Upstream: busybox 1.36, and iputils 20221126 in images that have it
+ * Left out: IPv6, the effect of packet size on latency, the ICMP errors shown by -v.
  */
 
 import { isProblem } from '../../../images/file-tree.ts'
@@ -16,7 +16,7 @@ import type { Echo } from '../../network/echo.ts'
 import type { NodeHost } from '../node-host.ts'
 import { busyboxUsage, hasLargeTools } from './kernel-view.ts'
 
-/** The address that the container's own file of hosts gives a name. */
+/** Looks up a name in the container's /etc/hosts. */
 function inHosts({ files }: NodeHost, name: string): string | undefined {
   const text = files().read('/etc/hosts')
   const lines = isProblem(text) ? [] : text.split('\n').map((line) => line.trim().split(/\s+/))
@@ -36,7 +36,7 @@ const askFrom =
 
 const isFailure = (answer: Echo | FetchFailure): answer is FetchFailure => 'error' in answer
 
-/** Over a wire it takes longer than through one machine, and the first packet has to ask for the neighbour. In thousandths of a millisecond. */
+/** The round-trip time in microseconds. It is longer between machines, and for the first packet because of ARP. */
 function roundTrip(draw: Draw, { isFar, address }: Echo, sequence: number, now: Millis): number {
   const drawn = draw('round trip', address, sequence, now)
   const usual = isFar ? 280 + drawn * 240 : 48 + drawn * 60
@@ -49,10 +49,10 @@ interface Pinging {
   readonly address: string
   readonly begun: Millis
   readonly sent: number
-  /** Of the answers that came. */
+  /** The round-trip times of the replies. */
   readonly times: readonly number[]
   readonly isOver: boolean
-  /** Nobody knows the name, which took a while to find out. */
+  /** The name did not resolve, and the error is reported after a delay. */
   readonly isUnknown?: boolean
 }
 
@@ -105,7 +105,7 @@ const IPUTILS: Words = {
   unknownCode: 2,
 }
 
-/** How long after its last packet it waits for an answer: long when none ever came. */
+/** How long ping waits after the last packet if it has received no reply. */
 const LONGEST_WAIT: Millis = seconds(10)
 
 const numberOf = ({ values }: Arguments, letter: string, otherwise: number): number =>
@@ -125,7 +125,7 @@ const finish = ({ words, name }: Ping, pinging: Pinging, now: Millis, said = '')
   { stdout: said + words.end(name, pinging, now), exit: pinging.times.length === 0 ? 1 : 0 },
 ]
 
-/** One packet goes out; its answer, if there is one, is back long before the next. */
+/** Sends one packet. A reply always arrives before the next packet is due. */
 function send(ping: Ping, before: Pinging, { draw, now }: CommandHost, said = ''): Turned {
   const { ask, words, wanted } = ping
   const size = numberOf(wanted, 's', 56)
@@ -164,7 +164,7 @@ function goOn(ping: Ping, pinging: Pinging, command: CommandHost): Turned {
     : send(ping, pinging, command)
 }
 
-/** The terminal has begun a new line behind `^C` already. */
+/** Drops the leading newline, because the terminal has already printed one after `^C`. */
 function interrupted(ping: Ping, pinging: Pinging | null | undefined, now: Millis): Turned {
   if (!pinging || pinging.isUnknown) return [null, { exit: 130 }]
   const [, { stdout = '', exit }] = finish(ping, pinging, now)
@@ -190,18 +190,18 @@ const pinging = (ask: Ask, words: Words): Command<Pinging | null> => ({
 export const ping = (host: NodeHost): Command<Pinging | null> =>
   pinging(askFrom(host), hasLargeTools(host) ? IPUTILS : BUSYBOX)
 
-/** At the learner's own computer. */
+/** ping on the user's workstation. */
 export const pingOutside = (ask: Ask): Command<Pinging | null> =>
   pinging(ask, { ...IPUTILS, unknown: (name) => `ping: ${name}: Name or service not known\n` })
 
 interface Tracing {
-  /** Behind the title: how far it is. */
+  /** The TTL of the probe that is timing out. */
   readonly ttl: number
 }
 
 const TRACEROUTE_GRAMMAR = { flags: '46FIlnrv', values: 'fmpqstwgiz' }
 
-/** One distance: three packets, and who says that they came so far. */
+/** Formats one hop with three probes. Returns undefined if the hop does not reply. */
 function distance(ttl: number, answer: Echo, isNumeric: boolean, command: CommandHost): string | undefined {
   const who = answer.routers[ttl - 1] ?? (answer.isAnswered ? answer.address : undefined)
   if (who === undefined) return undefined

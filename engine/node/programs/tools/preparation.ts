@@ -1,9 +1,9 @@
 /**
- * What guides have one do on a machine before Kubernetes comes: turn swap off, load modules of the kernel, keep the keys of repositories. All of it
- * is done already here, and the commands answer as they do then.
+ * The commands that installation guides use to prepare a machine for kubeadm: disabling swap, loading kernel modules,
+ * importing repository keys. Simulated machines are already prepared, and the commands respond accordingly.
  *
  * Upstream: kmod 30, util-linux 2.38, gnupg 2.2, lsb-release 12
- * Left out: what else these commands can do.
+ * Left out: all other uses of these commands.
  */
 
 import type { CommandHost, Finished } from '../../../shell/command.ts'
@@ -18,7 +18,7 @@ const MODULES: readonly (readonly [name: string, bytes: number, usedBy: string])
   ['nf_conntrack', 204_800, '2 nf_nat,xt_conntrack'],
 ]
 
-/** They can be loaded as well. */
+/** Modules that modprobe accepts but lsmod does not list. */
 const OTHERS = ['ip_vs', 'ip_vs_rr', 'ip_vs_sh', 'ip_vs_wrr', 'nf_nat', 'rbd', 'xt_conntrack']
 
 export const lsmod = (): Finished => {
@@ -37,25 +37,25 @@ export function modprobe(argv: readonly string[]): Finished {
   }
 }
 
-/** There is no swap to be shown. */
+/** Machines have no swap, so the listing is empty. */
 export const swapon = ([, ...words]: readonly string[]): Finished =>
   words.every((word) => /^(-[as]|--(all|show|summary))$/.test(word))
     ? {}
     : { err: 'swapon: kubefold does not model swap\n', code: 1 }
 
-/** `sudo su -`: root stays who he is. */
+/** `sudo su -` does nothing for root. */
 export const su = ({ user }: NodeHost, [, ...words]: readonly string[]): Finished =>
   user.uid === 0 && words.every((word) => /^(-l?|--login|root)$/.test(word))
     ? {}
     : { err: 'su: kubefold does not model becoming another user, or running a command as one\n', code: 1 }
 
-/** Guides ask for the name of the release, to write it into the address of a repository. */
+/** Guides use the release codename in repository URLs. */
 export const lsbRelease = ([, ...flags]: readonly string[]): Finished =>
   /^-(cs|sc)$|^-c -s$|^-s -c$/.test(flags.join(' '))
     ? { out: 'bookworm\n' }
     : { err: 'lsb_release: kubefold models only "lsb_release -cs"; see /etc/os-release\n', code: 2 }
 
-/** `gpg --dearmor -o FILE`: the key is not looked at by anybody. */
+/** `gpg --dearmor -o FILE` writes a placeholder, because apt does not verify keys. */
 export function gpg({ argv, files }: CommandHost): Finished {
   if (!argv.includes('--dearmor')) return { err: 'gpg: kubefold models only "gpg --dearmor"\n', code: 2 }
   const at = argv.findIndex((word) => word === '-o' || word === '--output')

@@ -1,9 +1,9 @@
 /**
- * What runs here, and on how large a machine: `ps`, `top`, `free`, `uptime`, `nproc`. A container sees its own processes only, but the
- * processors and the memory of the whole machine, whatever its limits are.
+ * Process and resource tools: `ps`, `top`, `pgrep`, `pkill`, `free`, `uptime`, `nproc`. A container sees only its PID
+ * namespace, but the CPUs and memory of the whole machine, regardless of its limits.
  *
  * Upstream: busybox 1.36
- * Left out: processes that a program starts itself, except nginx's workers; time that processes have used.
+ * Left out: child processes other than nginx workers and ZooKeeper's JVM; CPU time.
  */
 
 import { userName } from '../../../images/accounts.ts'
@@ -29,7 +29,7 @@ import { listProcesses } from './procps.ts'
 
 export interface Row {
   readonly pid: number
-  /** Of the process in the world, if it is one. */
+  /** The ID of the simulated process; absent for rows that are only displayed. */
   readonly id?: string
   readonly user: string
   readonly name: string
@@ -45,14 +45,14 @@ const seen = (user: string, argv: readonly string[], id?: string): Seen => ({
   ...(id !== undefined && { id }),
 })
 
-/** nginx names its processes by what they do, and has a worker for each processor. */
+/** nginx sets its process titles and runs one worker per CPU. */
 function nginx({ id }: Process, { capacity }: Machine): readonly Seen[] {
   const worker: Seen = { user: 'nginx', name: 'nginx', command: 'nginx: worker process' }
   const master = { id, user: 'root', name: 'nginx', command: 'nginx: master process nginx -g daemon off;' }
   return [master, ...Array.from({ length: processorsOf(capacity) }, () => worker)]
 }
 
-/** What a script starts and waits for. */
+/** Wrapper scripts and the child process that each one starts. */
 const STARTED: readonly (readonly [script: string, argv: readonly string[]])[] = [
   ['start-zookeeper', ['java', 'org.apache.zookeeper.server.quorum.QuorumPeerMain', '/opt/zookeeper/conf/zoo.cfg']],
 ]
@@ -68,12 +68,12 @@ function processesOf(record: PodRecord, machine: Machine, accept: (container: st
   })
 }
 
-/** What `hostPID` shows before any container: the machine's own daemons. */
+/** The machine's daemons, visible with `hostPID`. */
 const DAEMONS = ['/sbin/init', '/usr/bin/containerd', '/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml']
 
 const PAUSE: Seen = { user: '65535', name: 'pause', command: '/pause' }
 
-/** Everything in the same space of processes: a container's own, a whole Pod's, or the whole machine's. */
+/** The processes in the PID namespace: the container's, the Pod's or the machine's. */
 function visible(host: NodeHost): readonly Seen[] {
   const { turn, pod: record, container } = host.kernel()
   const { machine } = turn
@@ -87,13 +87,13 @@ function visible(host: NodeHost): readonly Seen[] {
   return processesOf(record, machine, (name) => names.includes(name))
 }
 
-/** Starting a process in a container takes a few numbers. */
+/** The gap between PIDs, because the runtime uses several to start each process. */
 const BETWEEN = 6
 
 export const processesIn = (host: NodeHost): readonly Row[] =>
   visible(host).map((one, i) => ({ ...one, pid: 1 + i * BETWEEN }))
 
-/** What a process that is seen from here sees: the files of its container. Those that it started itself have no others. */
+/** The root file system of a visible process. A child process has its parent's. */
 export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefined {
   const rows = processesIn(host)
   const id = rows.slice(0, rows.findIndex((row) => row.pid === pid) + 1).findLast((row) => row.id)?.id
@@ -105,7 +105,7 @@ export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefine
 
 const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh', 'busybox'])
 
-/** The processes, and the tool itself that a shell has just started. */
+/** The visible processes, plus the tool itself if a shell started it. */
 function withTool(host: NodeHost, argv: readonly string[]): readonly Row[] {
   const rows = processesIn(host)
   const isAlone = !SHELLS.has(baseName(host.argv[0] ?? ''))
@@ -121,7 +121,7 @@ const COLUMNS: Readonly<Record<string, readonly [title: string, value: (row: Row
   args: ['COMMAND', ({ command }) => command],
 }
 
-/** Options of the larger `ps` are taken and change nothing, as with busybox's. */
+/** busybox `ps` accepts and ignores the procps options. */
 export function ps(host: NodeHost, argv: readonly string[]): Finished {
   const at = argv.indexOf('-o')
   if (at < 0 && !isBusybox(host)) return listProcesses(host, withTool(host, argv), argv)
@@ -137,7 +137,7 @@ export function ps(host: NodeHost, argv: readonly string[]): Finished {
   return { out: [columns.map(([title]) => title), ...lines].map((texts) => `${texts.join(' ')}\n`).join('') }
 }
 
-/** With processes by a part of their names, or with `-f` of all their words. */
+/** Selects processes by name, or by full command line with `-f`. */
 const withMatching =
   (act: (found: readonly Row[], host: NodeHost, argv: readonly string[]) => Finished) =>
   (host: NodeHost, argv: readonly string[]): Finished => {
@@ -156,7 +156,7 @@ export const pkill = withMatching((found, host, argv) => {
   return {}
 })
 
-/** `-c` counts them, `-l` tells their names, `-a` all their words. */
+/** `-c` prints the count, `-l` the names and `-a` the command lines. */
 export function pgrep(host: NodeHost, argv: readonly string[]): Finished {
   const has = (letter: string) => argv.some((word) => word.startsWith('-') && word.includes(letter))
   const told = ({ pid, name, command }: Row) => `${pid}${has('a') ? ` ${command}` : has('l') ? ` ${name}` : ''}\n`
@@ -164,7 +164,10 @@ export function pgrep(host: NodeHost, argv: readonly string[]): Finished {
   return has('c') && found.code === 1 ? { out: '0\n', code: 1 } : found
 }
 
-/** A signal for the first process of a container. The kernel keeps one from ending its own first process. SIG0 only asks whether it is there. */
+/**
+ * Signals the main process of a container. PID 1 cannot be sent SIGKILL from inside its namespace. SIG0 only checks
+ * that the process exists.
+ */
 export function signalProcess(host: NodeHost, pid: number, signal: SignalName | 'SIG0'): boolean {
   const found = processesIn(host).find((row) => row.pid === pid)
   if (!found) return false
@@ -179,7 +182,6 @@ export function signalProcess(host: NodeHost, pid: number, signal: SignalName | 
   return true
 }
 
-/** `pidof nginx`: their numbers. */
 export function pidof(host: NodeHost, argv: readonly string[]): Finished {
   const wanted = argv.slice(1).filter((word) => !word.startsWith('-'))
   const found = processesIn(host).filter(({ name }) => wanted.includes(name))
@@ -204,7 +206,7 @@ const KIB = 1024
 const OF_THE_MACHINE = 612_000
 const OF_A_PROCESS = 4200
 
-/** The machine's own daemons, and what runs in containers; images that were read stay in the cache. */
+/** Usage is the machine's daemons plus the containers. Pulled images count as page cache. */
 function memoryOf(machine: Machine): Memory {
   const { capacity, images } = machine
   const processes = recordsIn(machine).flatMap((record) => record.processes)
@@ -239,7 +241,7 @@ export function free(host: NodeHost, argv: readonly string[]): Finished {
   return { out: head + line('Mem:', [total, used, unused, SHARED, cached, total - used]) + line('Swap:', [0, 0, 0]) }
 }
 
-/** Over one, five and fifteen minutes. What works hard all the time keeps a processor busy. */
+/** The 1, 5 and 15 minute load averages. Each `stress` process adds 1. */
 function loads(host: NodeHost): readonly string[] {
   const { machine } = host.kernel().turn
   const busy = recordsIn(machine).flatMap(({ processes }) => processes.filter(({ program }) => program === 'stress'))
@@ -284,7 +286,7 @@ function topText(host: NodeHost, argv: readonly string[]): string {
 
 const WIPE = '\u001b[H\u001b[J'
 
-/** Again and again, until Ctrl-C; `-n 1` once. */
+/** Refreshes until Ctrl-C or for `-n` iterations. */
 export const top = (host: NodeHost): Command<number> => ({
   run: (shown = 0, input, command) => {
     if (input.type === 'signal') return [shown, { exit: 130 }]

@@ -1,8 +1,9 @@
 /**
- * `ps` as distributions other than Alpine have it: how it lists depends on whether options have a dash.
+ * procps `ps`, used by distributions other than Alpine. Options with a dash select the UNIX formats, and options
+ * without one the BSD formats.
  *
  * Upstream: procps-ng 4.0
- * Left out: all options but those that choose one of its usual lists, and `-o`; the sizes are about those of small programs.
+ * Left out: options other than those that select a standard format, and `-o`. Memory sizes are fixed.
  */
 
 import type { Finished } from '../../../shell/command.ts'
@@ -45,18 +46,18 @@ const FULL: List = {
     `${user.padEnd(8)} ${String(pid).padStart(7)} ${String(parent).padStart(7)}  0 ${started} ${terminal.padEnd(8)} 00:00:00 ${command}`,
 }
 
-/** `aux`, `-ef`: a dash makes the difference. */
+/** Selects the format for options such as `aux` and `-ef`. */
 function listFor([, options = '']: readonly string[]): List {
   if (options.startsWith('-')) return options.includes('f') ? FULL : USUAL
   if (options === '') return USUAL
   return options.includes('u') ? WITH_USERS : OF_BSD
 }
 
-/** Without options only what runs at the same terminal is shown. */
+/** Without options, only processes on the same TTY are listed. */
 const isShown = (argv: readonly string[], { terminal }: Line): boolean =>
   /[ax]|^-.*[eA]/.test(argv[1] ?? '') || terminal !== '?'
 
-/** The last one is `ps` itself; the shell that it was typed at stands before it. */
+/** The last row is `ps` itself, preceded by the shell that started it. */
 function lineOf(host: NodeHost, rows: readonly Row[], at: number): Line {
   const [isTool, isShell] = [at === rows.length - 1, host.isAtTerminal && at > 0 && at === rows.length - 2]
   return {

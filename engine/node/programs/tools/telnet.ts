@@ -1,8 +1,8 @@
 /**
- * `telnet HOST PORT`: whether something listens there, and a few lines typed at it.
+ * `telnet HOST PORT`: tests whether a port is open and sends typed lines to it.
  *
  * Upstream: busybox 1.36
- * Left out: the telnet protocol, its escape character, servers that speak neither HTTP nor wait for the first word.
+ * Left out: the telnet protocol, the escape character, servers that do not speak HTTP or that send data first.
  */
 
 import { ERRNO, waitFor } from '../../../images/http-clients.ts'
@@ -14,13 +14,13 @@ import { busyboxUsage } from './kernel-view.ts'
 
 interface Talking {
   readonly typed: string
-  /** It has found out that nobody answers, and says so when the time has come. */
+  /** A connection error, printed after its delay. */
   readonly problem?: string
 }
 
 const END = 'Connection closed by foreign host\n'
 
-/** A request over HTTP is complete with an empty line; words that are no request are refused at once. */
+/** An HTTP request ends with an empty line. Other input is rejected at once. */
 const isComplete = (text: string): boolean => /\n\r?\n/.test(text) || !/^[A-Z]+ \S+( HTTP\/1\.[01])?\r?\n/.test(text)
 
 export const telnet = (host: NodeHost): Command<Talking | null> => ({

@@ -1,9 +1,9 @@
 /**
- * awk: patterns and what to do with the lines that match them. Fields, variables, arrays, conditions, loops, printf and the usual
+ * The awk interpreter: patterns and actions, fields, variables, arrays, control flow, printf and the common built-in
  * functions.
  *
  * Upstream: POSIX.1-2024, awk
- * Left out: functions of one's own, getline, output into commands, locale, `$++i`.
+ * Left out: user-defined functions, getline, output to pipes, locales, `$++i`.
  */
 import { absolutePath, afterInput, type Command, type CommandHost, type Finished } from '../../command.ts'
 import { formatted } from '../../format.ts'
@@ -19,15 +19,15 @@ interface Machine {
   readonly arrays: Map<string, Map<string, Value>>
   fields: string[]
   out: string
-  /** What was printed into files, by their paths, with what was there when it is kept. */
+  /** Pending file output by path. For `>>` it starts with the file's existing content. */
   readonly files: Map<string, string>
   readonly host: CommandHost
-  /** Ranges that have begun and not ended, by the index of their rule. */
+  /** The indexes of the rules whose range pattern is active. */
   readonly open: Set<number>
   steps: number
 }
 
-/** How a statement ended, when not at its end. */
+/** A non-local exit from a statement. */
 type Jump = { readonly to: 'next' | 'exit' | 'break' | 'continue'; readonly code: number } | undefined
 
 const problem = (awk: string): AwkProblem => ({ awk })
@@ -293,7 +293,7 @@ function print(machine: Machine, statement: Print): undefined {
   return undefined
 }
 
-/** A file is emptied once, when it is first printed into. */
+/** `>` truncates a file only on the first write. */
 function printInto({ files, host }: Machine, name: string, text: string, isAdded = false): void {
   const path = absolutePath(host.directory, name)
   const old = isAdded && !files.has(path) ? host.files.read(path) : ''
@@ -453,7 +453,7 @@ const needsInput = (host: CommandHost): boolean => {
   return !/^\s*BEGIN\s*\{[^}]*\}\s*$/.test(args.operands[0]!)
 }
 
-/** What a program can know of other lines by. */
+/** Matches programs that may carry state between lines and therefore cannot be streamed line by line. */
 const REMEMBERS = /BEGIN|END|NR|\+\+|--|[^=!<>]=[^=]|\[|getline|exit|,\s*\//
 
 export const awk = streaming(

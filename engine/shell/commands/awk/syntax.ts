@@ -1,4 +1,4 @@
-/** An awk program once it is understood, and how its text is read into it. */
+/** The AST, tokenizer and parser for awk. */
 
 export type Expression =
   | { readonly is: 'number'; readonly value: number }
@@ -21,7 +21,7 @@ export type Statement =
       readonly is: 'print'
       readonly args: readonly Expression[]
       readonly formatted: boolean
-      /** The file into which it goes; with `>>`, behind what is there. */
+      /** The redirection target of `>` or `>>`. */
       readonly into?: Expression
       readonly isAdded?: true
     }
@@ -102,7 +102,7 @@ const OPERATORS = [
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\', '"': '"', '/': '/' }
 
-/** A slash begins a pattern unless something stands before it that it could divide. */
+/** A slash starts a regular expression unless the previous token is an operand. */
 const mayDivide = (last: Token | undefined): boolean =>
   last !== undefined &&
   (last.is === 'number' ||
@@ -166,9 +166,11 @@ function tokensOf(text: string): readonly Token[] {
 interface Cursor {
   readonly tokens: readonly Token[]
   at: number
-  /** Inside the brackets of `print`, `>` is a comparison; outside it would be a file. */
+  /**
+   * The parenthesis depth. In a `print` statement, `>` is a comparison inside parentheses and a redirection outside.
+   */
   depth: number
-  /** What is read is to be printed. */
+  /** Set while parsing the arguments of `print`. */
   isPrinted: boolean
 }
 
@@ -196,7 +198,7 @@ const skipNewlines = (cursor: Cursor): void => {
   while (peek(cursor).is === 'newline') cursor.at++
 }
 
-/** From what binds least to what binds most; concatenation stands between comparison and addition. */
+/** Binary operators, from the lowest to the highest precedence. */
 const LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -233,7 +235,7 @@ function parseIn(cursor: Cursor): Expression {
 
 const BEGINS_OPERAND = new Set(['$', '!', '(', '-', '+', '++', '--'])
 
-/** Two operands side by side are joined: `$1 " " $2`. A sign would be taken for an operator. */
+/** Adjacent operands are concatenated: `$1 " " $2`. A leading sign is parsed as a binary operator instead. */
 function beginsOperand({ is, text }: Token): boolean {
   if (is === 'number' || is === 'text' || is === 'call') return true
   if (is === 'name') return text !== 'in'
@@ -313,11 +315,11 @@ const problemIn = (what: string): never => {
   throw problem(`${what} is not modelled`)
 }
 
-/** `length` may be called without brackets. */
+/** `length` may be called without parentheses. */
 const nameOrCall = (name: string): Expression =>
   name === 'length' ? { is: 'call', name, args: [] } : { is: 'variable', name }
 
-/** `> $1 ".txt"`: a name may be joined of several parts. */
+/** The precedence level of a redirection target, which may be a concatenation: `> $1 ".txt"`. */
 const JOINED = LEVELS.findIndex(([first]) => first === 'concatenation')
 
 function parsePrint(cursor: Cursor, formatted: boolean): Statement {
@@ -450,7 +452,7 @@ function parseRule(cursor: Cursor): Rule {
   return { when, ...(pattern && { pattern }), ...(until && { until }), ...(action && { action }) }
 }
 
-/** Reads a program; throws an AwkProblem. */
+/** Parses a program. Throws an AwkError. */
 export function parseProgram(text: string): readonly Rule[] {
   const cursor: Cursor = { tokens: tokensOf(text), at: 0, depth: 0, isPrinted: false }
   const rules: Rule[] = []

@@ -1,6 +1,6 @@
 /**
- * Runs a jq program: every filter takes one value and hands on any number of them. When a program asks where values
- * stand (`path`, `del`, `=`), each value carries its path along.
+ * The jq evaluator. Each filter takes one input and emits any number of outputs. In path expressions (`path`, `del`,
+ * `=`), each value also carries its path.
  */
 import { applyFormat } from './formats.ts'
 import { plainFunction, preludeFunction } from './functions.ts'
@@ -9,7 +9,7 @@ import { calculate } from './operators.ts'
 import { deletePaths, elementOf, getPath, type Path, setPath, sliceOf } from './paths.ts'
 import type { Definition, Filter, Pattern } from './syntax.ts'
 
-/** A value, and where it stands when that is asked for; `lost` once it is made and not found. */
+/** A value and, in a path expression, its path. The path is `lost` for a computed value. */
 export interface Spot {
   readonly value: Json
   readonly path?: Path | 'lost'
@@ -17,7 +17,7 @@ export interface Spot {
 
 export type Emit = (spot: Spot) => void
 
-/** What lasts while a program runs. */
+/** State shared by the whole run. */
 export interface Session {
   steps: number
   readonly inputs: () => Json | undefined
@@ -34,7 +34,7 @@ interface Closure {
 export interface Scope {
   readonly session: Session
   readonly variables: Readonly<Record<string, Json>>
-  /** By name and count of arguments: `map/1`. */
+  /** Keyed by name and arity: `map/1`. */
   readonly functions: Readonly<Record<string, Closure>>
 }
 
@@ -46,7 +46,7 @@ interface Break {
 
 const isBreak = (thrown: unknown): thrown is Break => typeof thrown === 'object' && thrown !== null && 'broke' in thrown
 
-/** A value that the program made: it stands nowhere. */
+/** Wraps a computed value, which has no path. */
 const made = (value: Json, { path }: Spot): Spot => (path === undefined ? { value } : { value, path: 'lost' })
 
 const plain = ({ value }: Spot): Spot => ({ value })
@@ -162,13 +162,13 @@ function attempt({ body, handler }: Extract<Filter, { is: 'try' }>, scope: Scope
       outside = false
     })
   } catch (thrown) {
-    // What goes wrong behind this filter is not for it to catch.
+    // `try` must not catch errors from filters downstream of it.
     if (outside || !isProblem(thrown)) throw thrown
     if (handler) evaluate(handler, scope, made(thrown.jq, spot), emit)
   }
 }
 
-/** All ways in which a pattern takes a value apart. */
+/** Emits a scope for each way in which the pattern destructures the value. */
 function bind(pattern: Pattern, value: Json, scope: Scope, emit: (scope: Scope) => void): void {
   if (pattern.is === 'variable') emit({ ...scope, variables: { ...scope.variables, [pattern.name]: value } })
   else bindParts(pattern, value, scope, emit)
@@ -213,7 +213,7 @@ function fold(filter: Extract<Filter, { is: 'reduce' | 'foreach' }>, scope: Scop
   })
 }
 
-/** Where a filter's values stand. */
+/** Emits the path of each output of a filter. */
 export function pathsOf(filter: Filter, scope: Scope, value: Json, emit: (path: Path, value: Json) => void): void {
   evaluate(filter, scope, { value, path: [] }, (found) => {
     if (found.path === 'lost' || found.path === undefined)
@@ -253,7 +253,7 @@ function assign(filter: Extract<Filter, { is: 'assign' }>, scope: Scope, spot: S
     })
 }
 
-/** The first value of a filter, and no more work than that takes. */
+/** Returns the first output of a filter and stops evaluating it. */
 export function firstOf(filter: Filter, scope: Scope, value: Json): Json | undefined {
   const label = {}
   let first: Json | undefined
@@ -279,7 +279,7 @@ function define({ definition, rest }: Extract<Filter, { is: 'define' }>, scope: 
   evaluate(rest, inner, spot, emit)
 }
 
-/** A parameter stands for a filter; one that is written with `$` also for each of its values. */
+/** Binds a parameter as a filter. A `$name` parameter is also bound to each of the argument's outputs. */
 function bindArgument(
   parameter: string,
   argument: Filter,
@@ -305,7 +305,7 @@ function callClosure(closure: Closure, args: readonly Filter[], scope: Scope, sp
   withArgument(0, own)
 }
 
-/** A function that only turns values into a value: called for every combination of its arguments. */
+/** Calls a native function once for each combination of its arguments' outputs. */
 function callPlain(
   run: (input: Json, args: readonly Json[], session: Session) => Json,
   args: readonly Filter[],
@@ -349,7 +349,7 @@ function nextInput(scope: Scope): Json {
   return next
 }
 
-/** Functions that see more than values: filters, paths, other inputs. */
+/** Builtins that need access to filters, paths or the input stream. */
 const SPECIAL: Readonly<Record<string, Special>> = {
   'empty/0': () => undefined,
   'recurse/1': recurse,

@@ -1,4 +1,4 @@
-/** `@base64` and its like: a value as text for some other program to read. */
+/** jq's format strings: `@base64`, `@csv`, `@sh` and others. */
 import { encodeBase64, textOfBase64, utf8Bytes } from '../../../std/base64.ts'
 import { isList, type Json, named, problem, textOf, write } from './json.ts'
 

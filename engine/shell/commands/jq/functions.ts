@@ -1,4 +1,4 @@
-/** The functions of jq that turn values into a value, and those that are best said in jq itself. */
+/** jq's builtins: native functions on values, and a prelude of those defined in jq itself. */
 import { byteLength } from '../../../std/byte-length.ts'
 import { parseUnix, unixTimestamp } from '../../../std/time.ts'
 import {
@@ -65,7 +65,7 @@ function listOf(value: Json, done: string): readonly Json[] {
   return value
 }
 
-/** What `.[]` goes through. */
+/** The values that `.[]` iterates over. */
 function itemsOf(value: Json): readonly Json[] {
   if (isList(value)) return value
   if (!isObject(value)) throw problem(`Cannot iterate over ${named(value)}`)
@@ -382,7 +382,7 @@ def ascii: [.] | implode;
 
 const definitions = new Map<string, Definition>()
 
-/** Functions said in jq, read when the first of them is called. */
+/** Looks up a prelude function. The prelude is parsed on first use. */
 export function preludeFunction(name: string): Definition | undefined {
   if (definitions.size === 0)
     for (const definition of parseDefinitions(PRELUDE))

@@ -1,7 +1,7 @@
-/** JSON texts, one behind the other, as a stream of values; and complaints about what is none. */
+/** Parses jq's input, a stream of concatenated JSON values, with jq's error messages. */
 import type { Json } from './json.ts'
 
-/** A value, and how many lines had been read when it was complete. */
+/** A value and the number of lines read when it was complete. */
 export interface Input {
   readonly value: Json
   readonly line: number
@@ -13,7 +13,7 @@ export interface InputProblem {
 
 const BLANK = /\s*/y
 
-/** A scalar goes up to the next mark or space. */
+/** A scalar extends to the next punctuation or whitespace. */
 const SCALAR = /[^\s"[\]{},:]+/y
 
 const STRING = /"(?:[^"\\]|\\.)*"/sy
@@ -23,7 +23,7 @@ const matchAt = (pattern: RegExp, text: string, at: number): string | undefined 
   return pattern.exec(text)?.[0]
 }
 
-/** Where the value that begins here ends; undefined when it does not. */
+/** Finds the end of the value that starts at `from`. Returns undefined if it is unterminated. */
 function endOf(text: string, from: number): number | undefined {
   const first = text.charAt(from)
   if (first === '"') {
@@ -44,13 +44,13 @@ function endOf(text: string, from: number): number | undefined {
   return undefined
 }
 
-/** Line and column as jq counts them: the column begins anew at each line. */
+/** Formats a position as jq does. */
 function place(text: string, at: number): string {
   const before = text.slice(0, at).split('\n')
   return `line ${before.length}, column ${before.at(-1)!.length}`
 }
 
-/** The first place in a text that cannot be part of any JSON. */
+/** Finds the position after the first invalid literal. */
 function wrongWord(text: string, from: number): number {
   for (let at = from; at < text.length; ) {
     const string = text.charAt(at) === '"' ? matchAt(STRING, text, at) : undefined
@@ -75,7 +75,7 @@ const linesUpTo = (text: string, end: number): number => {
   return text.slice(0, newline < 0 ? text.length : newline + 1).split('\n').length - 1
 }
 
-/** All values of a text; the last may be a complaint. */
+/** Parses all values. The last entry may be a parse error. */
 export function readInputs(text: string): readonly (Input | InputProblem)[] {
   const inputs: (Input | InputProblem)[] = []
   for (let at = 0; ; ) {

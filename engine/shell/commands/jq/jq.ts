@@ -1,10 +1,9 @@
 /**
- * jq: what people put behind `kubectl … -o json`. Programs are read, checked and run here; kubectl's JSON goes in, values or bare
- * texts come out.
+ * The `jq` command, typically used on the output of `kubectl … -o json`: option parsing, compilation and output.
  *
  * Upstream: jq 1.6
- * Left out: modules, `input_line_number`, `$__loc__`, SQL-style and streaming functions, date formats, colours, `--stream`, `--seq`;
- * keys of an object that look like whole numbers come first.
+ * Left out: modules, `input_line_number`, `$__loc__`, most SQL-style and streaming functions, date formats other than
+ * ISO 8601, colors, `--stream`, `--seq`. Integer-like object keys are ordered first.
  */
 import { EPOCH } from '../../../std/time.ts'
 import { afterInput, type Command, type CommandHost, type Finished } from '../../command.ts'
@@ -62,7 +61,7 @@ function fileArgument(host: CommandHost, path: string): string | Finished {
   return texts[0]?.text ?? { err, code: 2 }
 }
 
-/** Options that name a variable and give it a value. */
+/** Options that define a variable. */
 const VARIABLES: Readonly<Record<string, Takes>> = {
   arg: (_host, text) => text,
   argjson: jsonArgument,
@@ -136,7 +135,7 @@ function readOptions(host: CommandHost): Options | Finished {
   return { flags: reading.flags, indent: reading.indent, variables: reading.variables, operands }
 }
 
-/** A complaint about a place in the program: the line, and blanks as far as the place is in. */
+/** Formats a compile error as jq does: the source line, padded by the error's column. */
 function compileError(source: string, { syntax, at }: SyntaxProblem): string {
   const start = source.lastIndexOf('\n', at - 1) + 1
   const line = source.slice(start).split('\n')[0]!
@@ -212,7 +211,7 @@ const rawInputs = (text: string): Queue =>
     .split('\n')
     .flatMap((line, at, all) => (at === all.length - 1 && line === '' ? [] : [{ value: line, line: at + 1 }]))
 
-/** What the program gets, one value after another, with what went wrong at its place. */
+/** Builds the input queue. A parse error is queued at its position in the stream. */
 function queueOf({ flags }: Options, texts: readonly NamedText[]): Queue {
   const text = texts.map((file) => file.text).join('')
   if (flags.has('R')) return flags.has('s') ? [{ value: text, line: 0 }] : rawInputs(text)

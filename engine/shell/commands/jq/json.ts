@@ -1,4 +1,4 @@
-/** The values that a jq program handles: their kinds, their order, and how they are written. */
+/** jq's values: their types, ordering and serialization. */
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 
@@ -6,7 +6,7 @@ export interface JsonObject {
   readonly [key: string]: Json
 }
 
-/** What a program complains of; `value` is what `catch` receives. */
+/** A runtime error. `jq` is the value that `catch` receives. */
 export interface JqProblem {
   readonly jq: Json
 }
@@ -68,7 +68,7 @@ export function compare(a: Json, b: Json): number {
 }
 
 export interface Writing {
-  /** Undefined: on one line. */
+  /** Undefined for compact output. */
   readonly indent?: string
   readonly sortKeys?: boolean
   readonly ascii?: boolean
@@ -96,7 +96,6 @@ function bracket(open: string, parts: readonly string[], close: string, writing:
   return `${open}\n${parts.map((part) => inner + part).join(',\n')}\n${margin}${close}`
 }
 
-/** A value as text. */
 export function write(value: Json, writing: Writing = {}, margin = ''): string {
   if (typeof value === 'string') return writeText(value, writing.ascii)
   if (typeof value === 'number') return writeNumber(value)
@@ -112,12 +111,12 @@ export function write(value: Json, writing: Writing = {}, margin = ''): string {
   return bracket('{', fields, '}', writing, margin)
 }
 
-/** Strings as they are, the rest as JSON. */
+/** Like `tostring`: strings are unchanged and other values become JSON. */
 export const textOf = (value: Json): string => (typeof value === 'string' ? value : write(value))
 
 const LONGEST_IN_COMPLAINT = 14
 
-/** `object ({"b":"a lon...)`, as complaints name a value. */
+/** Describes a value in an error message: `object ({"b":"a lon...)`. */
 export function named(value: Json): string {
   const text = write(value)
   const short = text.length > LONGEST_IN_COMPLAINT ? `${text.slice(0, LONGEST_IN_COMPLAINT - 3)}...` : text

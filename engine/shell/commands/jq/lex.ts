@@ -1,4 +1,4 @@
-/** The words of a jq program. */
+/** The jq tokenizer. */
 
 export type Token =
   | { readonly is: 'number'; readonly value: number; readonly at: number }
@@ -7,10 +7,10 @@ export type Token =
   | { readonly is: 'operator' | 'wrong'; readonly text: string; readonly at: number }
   | { readonly is: 'end'; readonly at: number }
 
-/** A stretch of a string, or the words between `\(` and `)`. */
+/** A literal part of a string, or the tokens between `\(` and `)`. */
 export type TextPart = string | readonly Token[]
 
-/** A program that cannot be understood: where, and in which words of the parser jq is built with. */
+/** A syntax error, with its position and the message of jq's Bison parser. */
 export interface SyntaxProblem {
   readonly syntax: string
   readonly at: number
@@ -110,7 +110,7 @@ function readToken(source: string, at: number, open: string[]): Read<Token> {
 
 const BLANK = /(?:\s|#[^\n]*)*/y
 
-/** All words up to the end, or up to the bracket that ends an interpolation. */
+/** Tokenizes to the end of the source, or to the parenthesis that closes an interpolation. */
 export function readTokens(source: string, from = 0, inText = false): Read<readonly Token[]> {
   const tokens: Token[] = []
   const open: string[] = []
@@ -138,7 +138,7 @@ const TERMINALS: Partial<Record<Token['is'], string>> = {
   end: '$end',
 }
 
-/** How the parser's complaints call a word. */
+/** The name of a token in Bison's error messages. */
 function terminalOf(token: Token): string {
   const known = TERMINALS[token.is]
   if (known !== undefined || !('text' in token)) return known ?? ''

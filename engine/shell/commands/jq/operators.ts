@@ -1,4 +1,4 @@
-/** What `+`, `==` and the like make of two values. */
+/** jq's arithmetic and comparison operators. */
 import { compare, isList, isObject, type Json, type JsonObject, named, problem } from './json.ts'
 
 const cannot = (left: Json, right: Json, done: string): never => {

@@ -1,4 +1,4 @@
-/** Values inside of values: found, replaced and taken out by the path that leads to them. */
+/** Gets, sets and deletes nested jq values by path. */
 import { compare, isList, isObject, type Json, type JsonObject, kindOf, problem } from './json.ts'
 
 /** Keys, indexes, and `{start, end}` for slices. */
@@ -6,7 +6,7 @@ export type Path = readonly Json[]
 
 const shownKey = (key: Json): string => (typeof key === 'string' ? `string ${JSON.stringify(key)}` : kindOf(key))
 
-/** Where an index points; one below zero counts from the end. */
+/** Resolves an index; a negative one counts from the end. */
 const placeOf = (list: readonly Json[], index: number): number => {
   const whole = Math.floor(index)
   return whole < 0 ? list.length + whole : whole
@@ -23,7 +23,7 @@ export function elementOf(value: Json, key: Json): Json {
   throw problem(`Cannot index ${kindOf(value)} with ${shownKey(key)}`)
 }
 
-/** Where a list, or a text, occurs in another. */
+/** The positions at which `part` occurs in `whole`. */
 export function indexesOf(whole: readonly Json[], part: readonly Json[]): readonly number[] {
   if (part.length === 0) return []
   return whole
@@ -111,6 +111,6 @@ function deletePath(value: Json, [key, ...rest]: Path): Json {
   return inner === null ? value : withElement(value, key, deletePath(inner, rest))
 }
 
-/** The last first, so that indexes stay true. */
+/** Deletes in descending order, so that the remaining indexes stay valid. */
 export const deletePaths = (value: Json, paths: readonly Path[]): Json =>
   [...paths].sort((a, b) => compare(b, a)).reduce(deletePath, value)

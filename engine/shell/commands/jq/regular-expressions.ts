@@ -1,8 +1,8 @@
 /**
- * test, match, split and what is built on them.
+ * jq's regular expression builtins: test, match and split.
  *
  * Upstream: jq 1.6, with Oniguruma
- * Left out: the flags `x`, `l`, `n`, `p` and `s`, and what Oniguruma's expressions have beyond JavaScript's.
+ * Left out: the flags `x`, `l`, `n`, `p` and `s`; Oniguruma features that JavaScript lacks.
  */
 import { isList, type Json, named, problem } from './json.ts'
 
@@ -27,7 +27,7 @@ interface Asked {
   readonly all: boolean
 }
 
-/** The pattern may come with its flags in one list. */
+/** The pattern and flags may also be passed as one array. */
 function asked(input: Json, [given = null, flagsGiven = null]: readonly Json[]): Asked {
   const [pattern = null, flags = null] = isList(given) ? given : [given, flagsGiven]
   if (typeof input !== 'string') throw problem(`${named(input)} cannot be matched, as it is not a string`)
@@ -47,7 +47,7 @@ const captureOf = (match: RegExpExecArray, at: number, names: ReadonlyMap<number
   return { offset, length: string?.length ?? 0, string, name: names.get(at) ?? null }
 }
 
-/** Which group has which name, in the order of their opening brackets. */
+/** Maps capture group numbers to their names. */
 function groupNames(source: string): ReadonlyMap<number, string> {
   const names = new Map<number, string>()
   let group = 0

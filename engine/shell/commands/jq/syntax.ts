@@ -1,4 +1,4 @@
-/** A jq program once it is understood, and how its words are read into it. */
+/** The AST and recursive-descent parser for jq. */
 import type { Json } from './json.ts'
 import { readTokens, type Token, unexpected } from './lex.ts'
 
@@ -84,7 +84,7 @@ function readName(reader: Reader, kind: 'name' | 'variable', expecting?: string)
   return token.text
 }
 
-/** `f | g`, `f as $x | g`, `def f: …; g`: what binds least. */
+/** The lowest precedence level: `f | g`, `f as $x | g`, `def f: …; g`. */
 function readPipe(reader: Reader): Filter {
   if (took(reader, 'def')) return { is: 'define', definition: readDefinition(reader), rest: readPipe(reader) }
   if (took(reader, 'label')) {
@@ -125,7 +125,7 @@ interface Level {
   readonly make: (operator: string, left: Filter, right: Filter) => Filter
 }
 
-/** From what binds least to what binds most. */
+/** Binary operators, from the lowest to the highest precedence. */
 const LEVELS: readonly Level[] = [
   { operators: ['//'], joins: 'right', make: (_, left, right) => ({ is: 'alternative', left, right }) },
   {
@@ -223,7 +223,7 @@ function readPostfix(reader: Reader): Filter {
   }
 }
 
-/** Behind `[`: `]`, `2]`, `1:]`, `:2]`. */
+/** Parses the rest of an index, slice or iteration after `[`: `]`, `2]`, `1:]`, `:2]`. */
 function readBrackets(reader: Reader, of: Filter): Filter {
   if (took(reader, ']')) return { is: 'iterate', of }
   if (took(reader, ':')) {
@@ -373,7 +373,7 @@ function readEntry(reader: Reader): Entry {
   return { key, value: { is: 'index', of: IDENTITY, key } }
 }
 
-/** Values join with `|` and `-`, and else need brackets of their own. */
+/** An object value may contain `|`, but a comma ends it unless it is in parentheses. */
 function readEntryValue(reader: Reader): Filter {
   const left = took(reader, '-') ? ({ is: 'negative', of: readPostfix(reader) } as const) : readOperators(reader, 0)
   return took(reader, '|') ? { is: 'pipe', left, right: readEntryValue(reader) } : left
@@ -400,10 +400,10 @@ function parseTokens(tokens: readonly Token[]): Filter {
   return filter
 }
 
-/** Throws a SyntaxProblem when the text is no program. */
+/** Throws a JqSyntaxError on invalid input. */
 export const parseProgram = (source: string): Filter => parseTokens(readTokens(source).value)
 
-/** Definitions alone, one behind the other. */
+/** Parses a sequence of definitions without a main filter. */
 export function parseDefinitions(source: string): readonly Definition[] {
   const reader: Reader = { tokens: readTokens(source).value, at: 0 }
   const definitions: Definition[] = []

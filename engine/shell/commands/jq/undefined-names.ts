@@ -1,4 +1,4 @@
-/** Finds what a program calls and nobody defines, before it runs. */
+/** The compile-time check for undefined functions and variables in a jq program. */
 import type { Definition, Filter, Pattern } from './syntax.ts'
 
 export interface UndefinedName {
@@ -33,7 +33,7 @@ function inDefinition(definition: Definition, known: Known): Known {
 
 const isFilter = (value: unknown): value is Filter => typeof value === 'object' && value !== null && 'is' in value
 
-/** The filters directly inside of one. */
+/** The direct children of a filter. */
 function innerFilters(filter: Filter): readonly Filter[] {
   return Object.values(filter).flatMap((value) => {
     if (isFilter(value)) return [value]
@@ -44,7 +44,7 @@ function innerFilters(filter: Filter): readonly Filter[] {
   })
 }
 
-/** `isBuiltIn` knows the functions that every program has. */
+/** `isBuiltIn` identifies the functions that need no definition. */
 export function undefinedNames(
   filter: Filter,
   isBuiltIn: (name: string) => boolean,

@@ -1,8 +1,9 @@
 /**
- * cfssl: asks for certificates and signs them. It is told in JSON what is wanted, and answers in JSON, of which cfssljson makes files.
+ * `cfssl` generates CSRs and signs certificates, with JSON input and output. `cfssljson` writes that output to PEM
+ * files.
  *
  * Upstream: github.com/cloudflare/cfssl 1.6
- * Left out: other commands than genkey, gencert, selfsign and sign; what profiles say, but for how long a certificate counts.
+ * Left out: commands other than genkey, gencert, selfsign and sign; signing profile settings other than `expiry`.
  */
 import {
   certificateRequestText,
@@ -27,7 +28,7 @@ import { dateText } from '../time.ts'
 import { fail, keep } from './given.ts'
 import { bytesIn, newKey } from './keys.ts'
 
-/** What one word stands for, and what came in when that is `-`. */
+/** The command's host and its stdin, which the operand `-` refers to. */
 interface Desk {
   readonly host: CommandHost
   readonly input: string
@@ -41,7 +42,7 @@ function valueOf({ argv }: CommandHost, option: string): string | undefined {
 
 const TAKING_VALUES = /^--?(ca|ca-key|config|profile|hostname)$/
 
-/** The last word that is neither an option nor belongs to one. */
+/** The last argument that is neither an option nor an option's value. */
 const operandOf = ({ argv }: CommandHost): string =>
   argv.findLast((word, at) => at > 1 && !/^-./.test(word) && !TAKING_VALUES.test(argv[at - 1]!)) ?? '-'
 
@@ -83,7 +84,10 @@ interface Asked {
   readonly said: string
 }
 
-/** `wish`: `{"CN": "web", "hosts": ["web.example"], "key": {"algo": "ecdsa", "size": 256}}` */
+/**
+ * Generates a key and a CSR from a spec such as `{"CN": "web", "hosts": ["web.example"], "key": {"algo": "ecdsa",
+ * "size": 256}}`.
+ */
 function ask({ host }: Desk, wish: Tree): Asked {
   const key = newKey(host, textAt(wish, 'CN'))
   const hosts = treeAt(wish, 'hosts')
@@ -100,7 +104,7 @@ function ask({ host }: Desk, wish: Tree): Asked {
 
 const A_YEAR: Millis = hours(8760)
 
-/** How long certificates of the profile count. */
+/** The certificate lifetime from the signing profile. */
 function lifetime(desk: Desk): Millis {
   const name = valueOf(desk.host, 'config')
   if (name === undefined) return A_YEAR
@@ -113,7 +117,7 @@ function lifetime(desk: Desk): Millis {
 
 const DAY: Millis = hours(24)
 
-/** By the authority behind `-ca`, or by itself. */
+/** Signs a CSR with the `-ca` certificate, or self-signs it. */
 function signed(desk: Desk, csr: string, isOwn: boolean): string {
   const asked = readCertificateRequest(csr)
   if (!asked) throw { cfssl: 'not a PEM-encoded CSR' } satisfies Wrong

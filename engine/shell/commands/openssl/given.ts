@@ -1,7 +1,7 @@
-/** What an openssl command was given: `-in FILE`, `-subj /CN=dana`, and the files behind such words. */
+/** Option and file access for the openssl subcommands: `-in FILE`, `-out FILE`, `-subj /CN=dana`. */
 import { absolutePath, type CommandHost, type Finished, isFileFailure } from '../../command.ts'
 
-/** The word behind an option; undefined when it is not there. */
+/** The value of an option, or undefined if it is absent. */
 export function valueOf({ argv }: CommandHost, option: string): string | undefined {
   const at = argv.indexOf(option)
   return at < 0 ? undefined : argv[at + 1]
@@ -14,7 +14,7 @@ export const fail = (err: string, code = 1): Finished => ({ err: `${err}\n`, cod
 
 export const isWrong = (value: string | Finished): value is Finished => typeof value !== 'string'
 
-/** The text of the file behind an option. `what`: as it is called when it cannot be read. */
+/** Reads the file that an option names. `description` appears in the error message. */
 export function fileAt(host: CommandHost, option: string, what: string): string | Finished {
   const name = valueOf(host, option) ?? ''
   const text = host.files.read(absolutePath(host.directory, name))
@@ -26,7 +26,7 @@ export function keep({ files, directory }: CommandHost, name: string, text: stri
   return failed ? fail(`Can't open "${name}" for writing, ${failed.failure}`) : {}
 }
 
-/** Into the file behind `-out`, or onto the screen. */
+/** Writes to the `-out` file, or to stdout. */
 export function put(host: CommandHost, text: string): Finished {
   const name = valueOf(host, '-out')
   return name === undefined ? { out: text } : keep(host, name, text)

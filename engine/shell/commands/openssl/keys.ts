@@ -1,4 +1,4 @@
-/** Keys: `genrsa`, `genpkey`, `ecparam -genkey`, `rsa` and `pkey` make and change them; `dgst` and `rand` are about bytes. */
+/** The openssl subcommands for keys (`genrsa`, `genpkey`, `ecparam -genkey`, `rsa`, `pkey`), plus `dgst` and `rand`. */
 import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../../../std/base64.ts'
 import { pemText } from '../../../std/certificate.ts'
 import { md5, sha1, sha256, sha512 } from '../../../std/digests.ts'
@@ -13,15 +13,15 @@ const drawn = ({ draw, now }: CommandHost, purpose: string, count: number): read
 
 const PRIVATE = 'PRIVATE KEY'
 
-/** `purpose`: two keys that are made at once differ by it. */
+/** `purpose` makes keys that are generated at the same instant differ. */
 export const newKey = (host: CommandHost, purpose: string): string =>
   pemText(PRIVATE, drawn(host, `key ${purpose}`, KEY_BYTES))
 
-/** Of the first that is written there. */
+/** Decodes the first PEM block. */
 export const bytesIn = (pem: string): readonly number[] =>
   decodeBase64((/-----BEGIN [^-]*-----([^-]*)/.exec(pem)?.[1] ?? '').replaceAll(/\s/g, ''))
 
-/** The bytes of the key behind `-key`, `-signkey` or the like. */
+/** Reads the private key named by an option such as `-key` or `-signkey`. */
 export function keyAt(host: CommandHost, option: string): readonly number[] | Finished {
   const text = fileAt(host, option, 'private key')
   if (isWrong(text)) return text
@@ -32,7 +32,7 @@ export const isKey = (value: readonly number[] | Finished): value is readonly nu
 
 export const makeKey = (host: CommandHost): Finished => put(host, newKey(host, valueOf(host, '-out') ?? ''))
 
-/** `rsa -in KEY -pubout`, and `rsa -pubin -outform der` for what comes in. */
+/** Converts a key: `rsa -in KEY -pubout`, or `rsa -pubin -outform der` on stdin. */
 export function changeKey(input: string, host: CommandHost): Finished {
   const text = isGiven(host, '-in')
     ? fileAt(host, '-in', isGiven(host, '-pubin') ? 'public key' : 'private key')
@@ -65,7 +65,7 @@ export function random(host: CommandHost): Finished {
   return put(host, isGiven(host, '-base64') ? `${encodeBase64(bytes)}\n` : textOfUtf8(bytes))
 }
 
-/** Two digits for each byte: `E7:81:FF`. */
+/** Formats hex digits as `E7:81:FF`. */
 export const pairs = (digits: string): string => (digits.toUpperCase().match(/../g) ?? []).join(':')
 
 export const fingerprint = (text: string): string => pairs(sha1(utf8Bytes(text)))

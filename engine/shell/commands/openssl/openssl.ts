@@ -1,8 +1,8 @@
 /**
- * openssl: makes keys, certificates and requests for them, vouches for others, and tells what is in them.
+ * The `openssl` command: generates keys, CSRs and certificates, signs CSRs and prints their contents.
  *
  * Upstream: OpenSSL 3.0
- * Left out: ciphers, connections, other commands than those below; of a certificate its modulus, serial number and signature at length.
+ * Left out: ciphers, TLS connections and other subcommands; the modulus, serial number and signature in `-text` output.
  */
 import { afterInput, type Command, type CommandHost, type Finished } from '../../command.ts'
 import { fail, isGiven } from './given.ts'
@@ -24,7 +24,7 @@ const COMMANDS: Readonly<Record<string, (input: string, host: CommandHost) => Fi
   x509,
 }
 
-/** Commands that read what comes in when no file is named. */
+/** Whether each subcommand reads stdin, which it does if no input file is named. */
 const READING: Readonly<Record<string, (host: CommandHost) => boolean>> = {
   dgst: ({ argv }) => argv.slice(2).every((word) => word.startsWith('-')),
   pkey: (host) => !isGiven(host, '-in'),

@@ -1,4 +1,4 @@
-/** `req`: asks for a certificate, vouches for itself with `-x509`, or tells what a request says. */
+/** `openssl req`: creates a CSR, creates a self-signed certificate with `-x509`, or prints a CSR. */
 import { certificateRequestText, certificateText, readCertificateRequest } from '../../../std/certificate.ts'
 import type { CommandHost, Finished } from '../../command.ts'
 import { fail, fileAt, isGiven, isWrong, keep, put, valueOf } from './given.ts'
@@ -10,11 +10,11 @@ const DAYS = 30
 
 interface KeyMade {
   readonly key: readonly number[]
-  /** What is said while one is made. */
+  /** The stderr output of key generation. */
   readonly err?: string
 }
 
-/** That behind `-key`, or a new one, which goes into the file behind `-keyout`. */
+/** Reads the `-key` file, or generates a key and writes it to `-keyout`. */
 function keyFor(host: CommandHost): KeyMade | Finished {
   if (isGiven(host, '-key')) {
     const key = keyAt(host, '-key')
@@ -50,7 +50,7 @@ function show(input: string, host: CommandHost): Finished {
   return { ...verified, out: said + (isGiven(host, '-noout') ? '' : text) }
 }
 
-/** `-new`, `-newkey`, `-x509`: something is to be made. */
+/** Whether the options create a request or certificate instead of reading one. */
 export const isMaking = (host: CommandHost): boolean => isGiven(host, '-new', '-newkey', '-x509')
 
 export const request = (input: string, host: CommandHost): Finished => (isMaking(host) ? make(host) : show(input, host))

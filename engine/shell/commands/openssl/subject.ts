@@ -1,4 +1,7 @@
-/** Whom a certificate is to be for: `-subj /O=dev/CN=dana`, `-addext subjectAltName=DNS:shop`, or a file for `-config`. */
+/**
+ * Parses a certificate's subject and subject alternative names from `-subj /O=dev/CN=dana`, `-addext
+ * subjectAltName=DNS:shop` or a `-config` file.
+ */
 import type { Subject } from '../../../std/certificate.ts'
 import type { CommandHost, Finished } from '../../command.ts'
 import { fail, fileAt, isGiven, isWrong, valueOf } from './given.ts'
@@ -10,7 +13,7 @@ export interface Asked {
 
 type Section = Readonly<Record<string, string>>
 
-/** `[ section ]`, and `name = value` below it. What stands before the first section has no name. */
+/** Parses an OpenSSL configuration file. Entries before the first section go into the section ''. */
 export function readConfiguration(text: string): Readonly<Record<string, Section>> {
   const sections: Record<string, Record<string, string>> = { '': {} }
   let current = sections['']!
@@ -23,7 +26,7 @@ export function readConfiguration(text: string): Readonly<Record<string, Section
   return sections
 }
 
-/** `DNS:shop,IP:10.0.0.1`, or `@section` with a line for each. */
+/** Parses `DNS:shop,IP:10.0.0.1`, or `@section` with one name per entry. */
 export function alternativeNames(text: string, sections: Readonly<Record<string, Section>> = {}): readonly string[] {
   if (text.startsWith('@')) return Object.values(sections[text.slice(1)] ?? {})
   return [...text.matchAll(/(?:DNS|IP|IP Address):([^,\s]+)/g)].map(([, name]) => name!)
@@ -38,7 +41,7 @@ const LONG: Readonly<Record<string, string>> = {
   stateOrProvinceName: 'ST',
 }
 
-/** Names may be numbered, where there are several: `0.O = dev`. */
+/** Repeated attributes may have a numeric prefix: `0.O = dev`. */
 const attributeOf = (name: string): string => {
   const plain = name.replace(/^\d+\./, '')
   return LONG[plain] ?? plain
@@ -57,7 +60,7 @@ const inLine = (text: string): Subject =>
       .map((part) => part.split(/=(.*)/s) as unknown as readonly [string, string]),
   )
 
-/** How the section is called in which a request says what else it wants. */
+/** The `req` settings that name an extensions section. */
 const EXTENSIONS = ['req_extensions', 'x509_extensions']
 
 export function askedIn(host: CommandHost): Asked | Finished {

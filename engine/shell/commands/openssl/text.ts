@@ -1,4 +1,4 @@
-/** Certificates and requests for them, told at length. */
+/** The `-text` output for certificates and CSRs. */
 import type { Certificate, CertificateRequest, Subject } from '../../../std/certificate.ts'
 import { instantOf } from '../../../std/time.ts'
 import { dateText } from '../time.ts'
@@ -18,7 +18,7 @@ const KEY = `        Subject Public Key Info:
 
 const SIGNED = '    Signature Algorithm: sha256WithRSAEncryption\n'
 
-/** `depth`: how far they are indented. */
+/** Formats the Subject Alternative Name extension. */
 const alternatives = (names: readonly string[], depth: string): string =>
   names.length > 0 ? `${depth}X509v3 Subject Alternative Name: \n${depth}    ${namesText(names)}\n` : ''
 

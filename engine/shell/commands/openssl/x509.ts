@@ -1,4 +1,4 @@
-/** `x509` tells what is in a certificate, or vouches for whoever asked with a request; `verify` says whether one is trusted. */
+/** `openssl x509` prints a certificate or signs a CSR. `openssl verify` checks a certificate against a CA. */
 import {
   type Certificate,
   certificateText,
@@ -15,13 +15,11 @@ import { bytesIn, fingerprint, isKey, keyAt, pairs } from './keys.ts'
 import { alternativeNames, readConfiguration } from './subject.ts'
 import { certificateAtLength, certificateDate, namesText, subjectText } from './text.ts'
 
-// ---- telling ----
-
 const serialOf = (text: string): string => sha256(text).slice(0, 40).toUpperCase()
 
 const sha256Of = (text: string): string => `sha256 Fingerprint=${pairs(sha256(bytesIn(text)))}\n`
 
-/** What each option tells, in the order in which they are given. */
+/** The output of each display option. They are printed in command-line order. */
 const TOLD: Readonly<Record<string, (found: Certificate, text: string, host: CommandHost) => string>> = {
   '-text': certificateAtLength,
   '-subject': ({ subject }) => `subject=${subjectText(subject)}\n`,
@@ -36,7 +34,7 @@ const TOLD: Readonly<Record<string, (found: Certificate, text: string, host: Com
   '-ext': ({ names }) => `X509v3 Subject Alternative Name: \n    ${namesText(names)}\n`,
 }
 
-/** `-checkend SECONDS`: whether it is still good then. */
+/** `-checkend SECONDS`: whether the certificate is still valid after that time. */
 function checkEnd({ until }: Certificate, host: CommandHost): Finished {
   const then = host.now() + seconds(Number(valueOf(host, '-checkend')))
   return (instantOf(until) ?? 0) > then
@@ -55,11 +53,9 @@ function show(input: string, host: CommandHost): Finished {
   return { ...rest, ...put(host, told + end + (isGiven(host, '-noout') ? '' : text)) }
 }
 
-// ---- vouching ----
-
 const DAYS = 30
 
-/** Names that are asked for count only when `-extfile` says so. */
+/** Subject alternative names come only from `-extfile`; those in the CSR are not copied. */
 function namesFor(host: CommandHost): readonly string[] | Finished {
   if (!isGiven(host, '-extfile')) return []
   const text = fileAt(host, '-extfile', 'extensions')
@@ -99,8 +95,6 @@ export const isSigning = (host: CommandHost): boolean => isGiven(host, '-req')
 
 export const x509 = (input: string, host: CommandHost): Finished =>
   isSigning(host) ? sign(input, host) : show(input, host)
-
-// ---- trusting ----
 
 /** `verify -CAfile CA CERTIFICATE` */
 export function verify(host: CommandHost): Finished {

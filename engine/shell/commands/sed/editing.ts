@@ -1,19 +1,23 @@
-/** Lets lines pass through the commands of a script. Upstream: sed/execute.c of GNU sed 4 */
+/**
+ * Executes a compiled sed script on lines of input.
+ *
+ * Upstream: sed/execute.c of GNU sed 4
+ */
 import type { Address, Edit, Pattern } from './script.ts'
 
 export interface Editing {
   readonly edits: readonly Edit[]
   readonly isQuiet: boolean
   readonly lines: readonly string[]
-  /** Of the line that passes; the first is 1. */
+  /** The current line number, starting at 1. */
   number: number
   line: string
   held: string
-  /** What the commands print, with its line ends. */
+  /** The output so far, including newlines. */
   out: string
-  /** What comes behind the line. */
+  /** Text queued by `a` and `r` for the end of the cycle. */
   after: string
-  /** Ranges that are open, with the line at which they end, or what ends them. */
+  /** The active ranges, each with its end line or end address. */
   readonly open: Map<Edit, number | Address>
   lastPattern: RegExp
   hasReplaced: boolean
@@ -21,7 +25,10 @@ export interface Editing {
   readonly readFile: (name: string) => string
 }
 
-/** What becomes of a line after a command: it ends here, without being printed, or all ends. */
+/**
+ * How a cycle ends: normally, with the pattern space deleted, by restarting (`D`), or by quitting with or without
+ * printing.
+ */
 type Fate = 'passes' | 'vanishes' | 'again' | 'last' | 'last, unseen'
 
 const used = (editing: Editing, pattern: Pattern): RegExp => {
@@ -40,7 +47,7 @@ function isAt(editing: Editing, address: Address): boolean {
   return step === 0 ? number === first : number >= first && (number - first) % step === 0
 }
 
-/** A range that begins at `0` may end at the first line. */
+/** A range that starts at `0` can end on the first line. */
 const isOpenAlready = ({ from }: Edit): boolean => from !== undefined && 'line' in from && from.line === 0
 
 function selects(editing: Editing, edit: Edit): boolean {
@@ -68,8 +75,6 @@ function selects(editing: Editing, edit: Edit): boolean {
   return true
 }
 
-// ---- putting something else in ------------------------------------------------------------------------
-
 const PIECE = /\\([\dLUEluntr])|\\([\s\S])|&|[^\\&]+/g
 
 const PLAIN: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
@@ -77,7 +82,7 @@ const PLAIN: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
 const cased = (text: string, how: string): string =>
   how === 'U' ? text.toUpperCase() : how === 'L' ? text.toLowerCase() : text
 
-/** `\1`, `&`, and `\U`, `\L`, `\u`, `\l` for large and small letters. */
+/** Expands `\1`, `&` and the case conversions `\U`, `\L`, `\u` and `\l`. */
 function replacement(template: string, found: readonly (string | undefined)[]): string {
   let [result, all, next] = ['', 'E', '']
   for (const [whole, special, letter] of template.matchAll(PIECE)) {
@@ -119,11 +124,9 @@ function translate({ text }: Edit, line: string): string {
   return [...line].map((letter) => (from.includes(letter) ? to.charAt(from.indexOf(letter)) : letter)).join('')
 }
 
-// ---- the commands -----------------------------------------------------------------------------------------
-
 const hasMore = ({ number, lines }: Editing): boolean => number < lines.length
 
-/** The line that was worked on is printed, and what was to come behind it. */
+/** Prints the pattern space and the append queue. */
 function print(editing: Editing, isPrinted = !editing.isQuiet): void {
   if (isPrinted) editing.out += `${editing.line}\n`
   editing.out += editing.after
@@ -134,7 +137,7 @@ const nextLine = (editing: Editing): string => editing.lines[editing.number++]!
 
 const firstLine = ({ line }: Editing): string => line.split('\n', 1)[0]!
 
-/** A number is the command with which it goes on. */
+/** A numeric result is the index of the command to jump to. */
 type Act = (editing: Editing, edit: Edit) => Fate | number | undefined
 
 const ACTS: Readonly<Record<string, Act>> = {
@@ -194,7 +197,7 @@ const ACTS: Readonly<Record<string, Act>> = {
   y: (editing, edit) => void (editing.line = translate(edit, editing.line)),
 }
 
-/** More commands than any script for people needs: it jumps in a circle. */
+/** The command limit per cycle, which stops infinite loops. */
 const PATIENCE = 1_000_000
 
 function pass(editing: Editing): Fate {
@@ -212,7 +215,7 @@ function pass(editing: Editing): Fate {
   return 'passes'
 }
 
-/** Everything that is printed, when all lines have passed. */
+/** Runs the script on all lines and accumulates the output. */
 export function passAll(editing: Editing): void {
   for (let fate: Fate = 'passes'; fate === 'again' || hasMore(editing); ) {
     if (fate !== 'again') editing.line = nextLine(editing)

@@ -1,7 +1,11 @@
-/** Reads a script of sed: its commands in a row, where blocks and jumps know where they lead. Upstream: sed/compile.c of GNU sed 4 */
+/**
+ * Compiles a sed script to a flat list of commands with resolved block and branch targets.
+ *
+ * Upstream: sed/compile.c of GNU sed 4
+ */
 import { regularSource } from '../grep.ts'
 
-/** `last` is the pattern that was used before, which is what `//` means. */
+/** `last` is the empty pattern `//`, which reuses the previous regular expression. */
 export type Pattern = RegExp | 'last'
 
 export type Address =
@@ -10,7 +14,7 @@ export type Address =
   | { readonly pattern: Pattern }
   | { readonly first: number; readonly step: number }
 
-/** A range may also end so many lines later, or at the next line whose number can be divided. */
+/** A range may also end with `+N` or `~N`. */
 export type End = Address | { readonly more: number } | { readonly multipleOf: number }
 
 export interface Edit {
@@ -18,15 +22,15 @@ export interface Edit {
   readonly to?: End
   readonly isNegated: boolean
   readonly verb: string
-  /** What is added or put in, letters and what they become, a label, a file, or a code to end with. */
+  /** The argument: text, replacement, transliteration sets, label, file name or exit code. */
   readonly text: string
   readonly pattern?: Pattern
   readonly flags: string
-  /** The command with which it goes on when a block is left out or a jump is taken. */
+  /** The index to continue at when a block is skipped or a branch is taken. */
   leadsTo: number
 }
 
-/** Thrown while a script is read. */
+/** Thrown on a syntax error. */
 export interface BadScript {
   readonly sed: string
   readonly code: number
@@ -42,7 +46,7 @@ const problem = ({ at }: Cursor, what: string): BadScript => ({ sed: `-e express
 
 const peek = ({ text, at }: Cursor): string => text.charAt(at)
 
-/** What the pattern finds at the cursor, which moves behind it. */
+/** Consumes and returns the match of `pattern` at the cursor. */
 function take(cursor: Cursor, pattern: RegExp): string {
   const [found] = pattern.exec(cursor.text.slice(cursor.at)) ?? ['']
   cursor.at += found.length
@@ -54,7 +58,7 @@ const BLANKS = /^[ \t]*/
 /** `[^/]` */
 const BRACKETS = /^\[\^?\]?[^\]\n]*\]/
 
-/** Text up to a delimiter that is not escaped; in a pattern, not between brackets either. */
+/** Reads up to an unescaped delimiter. In a pattern, bracket expressions are skipped. */
 function until(cursor: Cursor, delimiter: string, command: string, isPattern = false): string {
   let text = ''
   for (; cursor.at < cursor.text.length; cursor.at++) {
@@ -106,7 +110,9 @@ function readEnd(cursor: Cursor): End | undefined {
 
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
 
-/** What i, a and c add: the rest of the line, and of those that follow a backslash. One in front keeps the blanks behind it. */
+/**
+ * Reads the text of `i`, `a` or `c`, including continuation lines. A leading backslash preserves leading whitespace.
+ */
 function addedText(cursor: Cursor): string | undefined {
   take(cursor, BLANKS)
   if (peek(cursor) === '') throw problem(cursor, "expected \\ after `a', `c' or `i'")
@@ -117,7 +123,7 @@ function addedText(cursor: Cursor): string | undefined {
   return first + rest.replace(/\\([\s\S]?)/g, (_, letter: string) => ESCAPED[letter] ?? letter)
 }
 
-/** Behind a command comes another line, a semicolon, the end of its block or a remark. */
+/** A command must be followed by a newline, `;`, `}` or a comment. */
 function finish(cursor: Cursor): void {
   take(cursor, BLANKS)
   if (take(cursor, /^[;\n]/) === '' && /[^}#]/.test(peek(cursor))) {
@@ -177,7 +183,7 @@ function readEdit(cursor: Cursor): Edit {
   return { ...(from && { from }), ...(to && { to }), isNegated, verb, flags: '', leadsTo: 0, ...readBody(cursor, verb) }
 }
 
-/** Where a jump leads; to the end without a label. */
+/** Resolves a branch label. Without a label, the branch goes to the end of the script. */
 function target(edits: readonly Edit[], { text }: Edit): number {
   if (text === '') return edits.length
   const place = edits.findIndex((edit) => edit.verb === ':' && edit.text === text)

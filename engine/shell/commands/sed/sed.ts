@@ -1,8 +1,8 @@
 /**
- * sed: edits lines as they pass.
+ * The `sed` command: options, input files and in-place editing.
  *
  * Upstream: GNU sed 4
- * Left out: e, F, l, v, w, W and z; that busybox's sed ends with other numbers.
+ * Left out: the commands e, F, l, v, w, W and z; the different exit codes of busybox sed.
  */
 import {
   absolutePath,
@@ -24,10 +24,10 @@ const GRAMMAR = {
   long: { quiet: 'n', silent: 'n', 'regexp-extended': 'E', expression: 'e', 'in-place': 'i' },
 } as const
 
-/** `-i.bak` keeps the old file under another name. */
+/** `-i.bak` keeps a backup with that suffix. */
 const KEPT = /^(?:-[nErs]*i|--in-place=)(.+)$/
 
-/** The value of `-i` is written together with it, so it is read by itself. */
+/** The suffix of `-i` is optional and attached, so it is parsed separately. */
 function argumentsOf({ argv }: CommandHost): (Arguments & { readonly ending: string }) | string {
   const [, ending = ''] = argv.map((word) => KEPT.exec(word)).find((found) => found) ?? []
   const words = argv.map((word) => (KEPT.test(word) ? '-i' : word))
@@ -37,7 +37,7 @@ function argumentsOf({ argv }: CommandHost): (Arguments & { readonly ending: str
 
 const filesOf = ({ operands, values }: Arguments): readonly string[] => operands.slice(values.e === undefined ? 1 : 0)
 
-/** A new file takes the place of the old one. */
+/** Replaces the file with the edited text. */
 function putBack(
   { files, directory }: CommandHost,
   old: NamedText,
@@ -55,7 +55,7 @@ interface Edited {
   readonly code: number
 }
 
-/** A last line without an end stays without one. */
+/** A missing final newline is preserved. */
 function edit(edits: readonly Edit[], text: string, args: Arguments, { files, directory }: CommandHost): Edited {
   const editing: Editing = {
     edits,
@@ -113,7 +113,7 @@ function run(input: string, host: CommandHost): Finished {
   }
 }
 
-/** Every line is treated alike: no numbers, ranges, jumps, or lines that are kept. */
+/** Matches stateless scripts that can be streamed: no line numbers, ranges, branches or hold space. */
 const ALIKE = /^(\/[^/]*\/)?[ ]*([spd]|s(.).*\3[gIip]*)$/
 
 export const sed = streaming(

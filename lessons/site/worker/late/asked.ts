@@ -1,4 +1,4 @@
-/** What the worker does only when it is asked. */
+/** Registers the worker's on-demand features. */
 import { bringPart } from '../../../../engine/std/part.ts'
 import * as asked from '../asked.ts'
 

@@ -1,4 +1,4 @@
-/** What the worker needs for exams only. */
+/** Registers the exam questions. */
 import { bringPart } from '../../../../engine/std/part.ts'
 import * as exam from '../exam.ts'
 
